@@ -177,11 +177,11 @@ export const GENERAL_COMMANDS: readonly Command[] = [
       'Staff: fetches the student repositories of a lab from GitHub, or reads a download of Canvas or Moodle, and adds each submission and its time to submissions.csv in the private folder. GitHub requires a token in $GITHUB_TOKEN.',
     example: '--org my-course --lab 3',
     options: () => ({ lab: { ...LABS, demandOption: true }, ...ORGANIZATION, ...DOWNLOAD, private: PRIVATE }),
-    ordinary: ['lab', 'from', 'times', 'org'],
-    run: async ({ org, lab, names, from, times, private: folder }) => {
+    ordinary: ['lab', 'from', 'times', 'downloaded', 'org'],
+    run: async ({ lab, ...options }) => {
       const { collectCommand } = await import('./staff/term/collect.ts');
-      const { course } = await policyAt(folder);
-      return collectCommand(course, { org, labs: parseLabs(lab), names, from, times, private: folder });
+      const { course } = await policyAt(options.private);
+      return collectCommand(course, { ...options, labs: parseLabs(lab) });
     },
   }),
   command({

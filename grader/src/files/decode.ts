@@ -27,3 +27,8 @@ export function decodeText(bytes: Uint8Array, file: string, format = 'UTF-8'): s
     );
   }
 }
+
+/** Source code is UTF-8, or UTF-16 with a byte order mark. A stray byte, as in a comment, doesn't keep it from being graded. */
+export function decodeSource(bytes: Uint8Array): string {
+  return new TextDecoder(encodingOf(bytes), { ignoreBOM: true }).decode(bytes);
+}

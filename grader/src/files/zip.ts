@@ -8,6 +8,8 @@ export interface Entry {
   readonly size: number;
   /** Its position in the archive, which can have the same path twice. */
   readonly index: number;
+  /** A symbolic link is never followed, because a student's link can point to anyone's files. */
+  readonly isLink?: boolean | undefined;
 }
 
 export interface Archive {
@@ -22,6 +24,7 @@ export class ArchiveError extends Error {}
 export interface PackedFile {
   readonly path: string;
   readonly size: number;
+  readonly isLink?: boolean;
   readonly unpack: () => Uint8Array | Promise<Uint8Array>;
 }
 
@@ -44,6 +47,7 @@ export async function openZip(bytes: Uint8Array | Blob, maxFiles = Infinity): Pr
     files.push({
       path,
       size: Math.max(entry.compressedSize, entry.uncompressedSize),
+      isLink: entry.symlink,
       unpack: () => unzip(entry),
     });
     requireAtMost(maxFiles, files);
@@ -63,7 +67,7 @@ export function requireAtMost(maxFiles: number, files: readonly PackedFile[]): v
 
 export function archiveOf(files: readonly PackedFile[]): Archive {
   return {
-    entries: files.map(({ path, size }, index) => ({ path, size, index })),
+    entries: files.map(({ path, size, isLink }, index) => ({ path, size, isLink, index })),
     read: async (wanted) => {
       const read: [Entry, Uint8Array][] = [];
       for (const entry of wanted) {

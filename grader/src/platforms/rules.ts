@@ -1,7 +1,7 @@
 /** The rules that hold a score back because of something on GitHub or in a download. */
 
 import { type Rule, setPlatformRules } from '../term/gradebook/gradebook.ts';
-import { isLeftOut, leftOutOfDownload } from './downloads/cases/left-out.ts';
+import { leftOutOfDownload } from './downloads/cases/left-out.ts';
 import {
   changedTimes,
   competingUploads,
@@ -36,5 +36,5 @@ const RULES: readonly Rule[] = [
 ];
 
 export function addPlatformRules(): void {
-  setPlatformRules({ rules: RULES, undecidedTimes, unreadableWork, isLeftOut, correctedTimes });
+  setPlatformRules({ rules: RULES, undecidedTimes, unreadableWork, correctedTimes });
 }

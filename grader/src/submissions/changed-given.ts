@@ -1,4 +1,5 @@
 import { isCode, isSameCode, type LabManifest, readOriginals, type SourceFile } from 'harness/runtime';
+import { decodeSource } from '../files/decode.ts';
 import { type Entry, isFile, UnreadableSubmission } from './selection.ts';
 
 /** Comments and formatting don't add more than this. Larger copies aren't parsed. */
@@ -21,7 +22,7 @@ export function changedGivenFiles(
 function matches(copy: Entry, original: SourceFile, read: (entry: Entry) => Buffer): boolean {
   if (!isFile(copy) || copy.size > Buffer.byteLength(original.text) + MAX_ADDED_BYTES) return false;
   try {
-    const text = read(copy).toString('utf8');
+    const text = decodeSource(read(copy));
     return isCode(original) ? isSameCode(text, original.text) : wordsOf(text) === wordsOf(original.text);
   } catch (error) {
     // Grading doesn't need the copy.

@@ -1,15 +1,16 @@
 import { createHash } from 'node:crypto';
-import { join } from 'node:path';
-import { courseRoot, type SourceFile, withOriginals } from 'harness/runtime';
+import { type SourceFile, withOriginals } from 'harness/runtime';
 import type { Lab } from '../course/catalogue.ts';
+import { starterCodeOf } from '../course/starter-code.ts';
+import { decodeSource } from '../files/decode.ts';
 import { sha256 } from '../files/hash.ts';
-import { listFiles } from '../files/list.ts';
 import { plainText } from '../plain-text.ts';
 import type { AssignmentFiles } from './assignment-files.ts';
 import { changedGivenFiles } from './changed-given.ts';
 import type { ReadingRequest } from './reading-records.ts';
 import { type Entry, type Selection, select, type Wanted } from './selection.ts';
-import { starterHistory } from './starter-history.ts';
+import { isStarterCode, plainCode, starterHistory } from './starter-history.ts';
+import { otherVersions, skippedFolders } from './versions.ts';
 
 /** The files to grade for one lab: the student's from the submission, and all others from this checkout. */
 export interface Overlay {
@@ -23,6 +24,8 @@ export interface Overlay {
   /** The first 200 files that are neither the student's nor given. */
   readonly outside: readonly string[];
   readonly flags: readonly string[];
+  /** In a plain folder: the files and folders that may be the work too. */
+  readonly versions: readonly string[];
 }
 
 const wanted = new WeakMap<Lab, Wanting>();
@@ -38,8 +41,10 @@ export function wantedOf(lab: Lab): Wanting {
 function readWanted(lab: Lab): Wanting {
   const { id, folder, files, given, exports } = lab.manifest;
   const versions = starterHistory(lab);
+  const today = starterCodeOf(lab);
+  // A course without this lab's solution may know only what it has handed out.
   const starterCode = Object.fromEntries(
-    listFiles(join(courseRoot(), 'skeletons', folder)).map((path) => [
+    (today.length > 0 ? today : versions).map(({ path }) => [
       path,
       [...new Set(versions.flatMap((file) => (file.path === path ? checkoutIds(file.text) : [])))],
     ]),
@@ -47,7 +52,8 @@ function readWanted(lab: Lab): Wanting {
   return { id, folder, files, given, required: [...new Set(Object.values(exports))], starterCode };
 }
 
-/** The beginning of a flag that the gradebook looks for. */
+/** The beginnings of the flags that the gradebook looks for. */
+export const SKIPPED = 'skipped';
 export const OTHER_WORK = 'two folders have different work';
 const MAX_OUTSIDE = 200;
 const MAX_NAMED = 5;
@@ -75,6 +81,8 @@ export function overlay(
   const selection = select(entries, wantedOf(lab), options.whole);
   const { prefix, other, hasOtherWork, taken, left } = selection;
   const students = taken.map((entry) => ({ path: entry.path, content: read(entry) }));
+  const files = students.map(({ path, content }) => ({ path, text: decodeSource(content) }));
+  const starterCode = starterHistory(lab);
   const hash = createHash('sha256');
   for (const { path, content } of students) hash.update(`${path}\0${content.length}\0`).update(content);
 
@@ -91,12 +99,10 @@ export function overlay(
   const refused = left.flatMap(({ path, why }) => (why === undefined ? [] : [prefix + path]));
   return {
     prefix,
-    files: withOriginals(
-      students.map(({ path, content }) => ({ path, text: content.toString('utf8') })),
-      lab.manifest,
-    ),
+    files: withOriginals(files, lab.manifest),
     hash: hash.digest('hex'),
-    codeHash: hashCode(students, starterHistory(lab)),
+    codeHash: files.every((file) => isStarterCode(file, starterCode)) ? undefined : hashCode(files),
+    versions: options.whole ? otherVersions({ entries, read }, selection, wantedOf(lab), starterCode) : [],
     outside: [...outside, ...refused].slice(0, MAX_OUTSIDE).map(shownPath),
     flags: [
       ...(other === undefined
@@ -104,31 +110,16 @@ export function overlay(
         : [
             `${hasOtherWork ? OTHER_WORK : 'the lab has two folders'}: graded ${shownPath(prefix)}, ignored ${shownPath(other) || 'the top folder'}`,
           ]),
+      ...flag(SKIPPED, skippedFolders(entries, selection, wantedOf(lab)).map(shownPath)),
       ...fileFlags(selection, replaced, outside),
       ...(options.truncated === true ? ['too many files: only the folders of the labs were read'] : []),
     ],
   };
 }
 
-function hashCode(
-  files: readonly { readonly path: string; readonly content: Buffer }[],
-  starterCode: readonly SourceFile[],
-): string | undefined {
-  const normalize = (text: string) =>
-    text
-      .split(/\r\n|\r|\n/)
-      .map((line) => line.trimEnd())
-      .join('\n')
-      .trimEnd();
-  const texts = files.map(({ path, content }) => ({
-    path,
-    text: normalize(content.toString('utf8')),
-  }));
-  const isUntouched = texts.every(({ path, text }) =>
-    starterCode.some((file) => file.path === path && normalize(file.text) === text),
-  );
-  if (isUntouched) return undefined;
-  return sha256(JSON.stringify(texts.map(({ text }) => text).sort()));
+/** Ignores the names of files, line ends, trailing spaces and byte order marks. */
+export function hashCode(files: readonly SourceFile[]): string {
+  return sha256(JSON.stringify(files.map(({ text }) => plainCode(text)).sort()));
 }
 
 /**

@@ -2,6 +2,7 @@ import {
   closeSync,
   constants,
   type Dirent,
+  existsSync,
   fstatSync,
   lstatSync,
   openSync,
@@ -92,7 +93,8 @@ export function listFolder(folder: string, limits: typeof LIMITS = LIMITS): Entr
       const path = under === '' ? entry.name : `${under}/${entry.name}`;
       countPath(path);
       if (!entry.isDirectory()) addFile(path, entry);
-      else if (!isSkipped(entry, here)) walk(path, depth + 1);
+      // A name that isn't UTF-8 can't be opened as text.
+      else if (!isSkipped(entry, here) && existsSync(join(folder, path))) walk(path, depth + 1);
     }
   };
   walk('', 0);

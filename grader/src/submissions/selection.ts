@@ -67,6 +67,13 @@ export function unreadable(error: unknown): UnreadableSubmission {
 /** Thrown for a submission that can't be graded at all. The message is for its author. */
 export class UnreadableSubmission extends Error {
   override readonly name = 'UnreadableSubmission';
+  /** The folders with different work, if they are the reason. */
+  readonly versions: readonly string[];
+
+  constructor(message: string, versions: readonly string[] = []) {
+    super(message);
+    this.versions = versions;
+  }
 }
 
 /** Thrown if the cause may be this machine or its copy of the submission, such as a missing commit. It never becomes a score. */
@@ -92,12 +99,12 @@ export function isFile({ mode }: Entry): boolean {
   return mode === '100644' || mode === '100755';
 }
 
-/** Whether the last lab that a path names is another one. Labs have files with the same names. */
+/** Whether the last lab that a path names is another one. Labs have files with the same names. `Lab 2026-01-22` names none. */
 export function isOfOtherLab(path: string, { id, folder }: Pick<Wanted, 'id' | 'folder'>): boolean {
   // A copy of the whole course also has the optional lab that this one has displaced.
   const named = /(?:^|\/)skeletons\/([^/]+)\//.exec(path)?.[1] ?? '';
   if (named !== folder && named.startsWith(`${id}-`) && OPTIONAL_LABS.includes(named)) return true;
-  const number = [...path.matchAll(/lab[-_ ]?0*(\d+)/gi)].at(-1)?.[1];
+  const number = [...path.matchAll(/lab[-_ ]?0*(\d{1,3})(?!\d)/gi)].at(-1)?.[1];
   return number !== undefined && `lab${number}` !== id;
 }
 
@@ -165,6 +172,7 @@ function placeOf(
   if (rival?.isNamed === chosen.isNamed)
     throw new UnreadableSubmission(
       `There is different work in ${prefix || 'the top folder'} and ${rival.prefix || 'the top folder'}. Keep only the one that should count.`,
+      folders.flatMap((one) => (one.work === '' ? [] : one.prefix)),
     );
   const other = rival ?? folders.find((one) => one !== chosen);
   return { prefix, ...(other && { other: other.prefix }), ...(rival && { hasOtherWork: true }) };

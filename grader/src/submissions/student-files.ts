@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { courseRoot, type Submission, SubmissionError, withOriginals } from 'harness/runtime';
 import type { Lab } from '../course/catalogue.ts';
 import { isLearnersLab, isSelfStudy } from '../course/self-study.ts';
+import { decodeSource } from '../files/decode.ts';
 import { UsageError } from '../usage-error.ts';
 import { changedGivenFiles } from './changed-given.ts';
 import { fileNotice } from './file-notice.ts';
@@ -27,7 +28,7 @@ export function readStudentFiles(folder: string, { manifest }: Pick<Lab, 'manife
   try {
     const selection = selectIn(listFolder(folder), manifest, '', folder);
     const { taken, copies, left } = selection;
-    const own = taken.map((entry) => ({ path: entry.path, text: read(entry).toString('utf8') }));
+    const own = taken.map((entry) => ({ path: entry.path, text: decodeSource(read(entry)) }));
     const unmatched = left.filter(({ why }) => why === undefined).map(({ path }) => path);
     return {
       folder,

@@ -164,6 +164,7 @@ const VARIANTS = {
   passAt: [70, 80].map((passAt) => ({ passAbove: undefined, passAt })),
   safetyLimit: [{}, { safetyLimit: false }],
   earlyVerdict: [{}, { earlyVerdict: false }],
+  platform: [{ platform: 'canvas' }, { platform: ['github', 'folder'] }],
   labs: [{}, { labs: policy('points').labs.slice(1) }],
   'labs.id': [{}, labsWith({ id: 'lab9' })].map((one) => ({ ...one, lastDay: 'week 30, Monday 12:00' })),
   'labs.work': [{}, labsWith({ work: 'individual' })],
@@ -234,4 +235,15 @@ it("the rules give a part's passing score in its own points", () => {
   const page = rules('points', { finalGrade }).replaceAll('\\', '');
   expect(page).toContain('at least 5.5 of 10 points');
   expect(page).toContain('more than 4.2 of 7 points');
+});
+
+it.each([
+  ['canvas', /npm run lab\d -- --zip.*assignment in Canvas\./, /GitHub/],
+  ['gradescope', /--zip.*assignment in Gradescope\./, /deadlines in Gradescope/],
+  ['folder', /--zip.*where staff tell you/, /GitHub/],
+  ['github', /each push/, /zip/],
+  [['github', 'moodle'], /on GitHub, and which in Moodle/, /Canvas/],
+])('the platform %s decides how students are told to submit', (platform, said, unsaid) => {
+  expect(rules('points', { platform })).toMatch(said);
+  expect(rules('points', { platform })).not.toMatch(unsaid);
 });

@@ -11,7 +11,7 @@ import { collectLabs } from '../../src/platforms/github/collect.ts';
 import { pushPages } from '../../src/platforms/github/feedback-branch.ts';
 import { connect } from '../../src/platforms/github/organization.ts';
 import { readFolder } from '../../src/submissions/read-folder.ts';
-import { keepHandedOut, keepStarterCode } from '../../src/submissions/starter-history.ts';
+import { keepHandedOut } from '../../src/submissions/starter-history.ts';
 import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
 import { openAnomalies } from '../../src/term/gradebook/decisions/confirm.ts';
 import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
@@ -57,6 +57,13 @@ function starterWith(files: Record<string, string>) {
   cpSync(join(root, LAB), join(tree, LAB), { recursive: true });
   writeInto(tree, files);
   return tree;
+}
+
+/** Another assistant has handed out this version, and it is in the private folder. */
+function keepEarlier(files: Record<string, string>) {
+  const course = starterWith(files);
+  keepHandedOut(course, [lab]);
+  cpSync(join(course, '.lab/starter-code/lab3'), join(folder, 'starter-code/lab3'), { recursive: true });
 }
 
 /** All commits claim to be ours. */
@@ -268,7 +275,7 @@ describe('a group with work', () => {
 
 describe('earlier starter code', () => {
   it('is no submission: as handed out, with a late comment, or after work', async () => {
-    keepStarterCode(starterWith(OLD), lab, folder);
+    keepEarlier(OLD);
     const { push } = repository(-20, OLD);
     push(1, { [FILE]: `${OLD[FILE]}// Later\n` });
     push(2, work(1));
@@ -287,7 +294,7 @@ describe('earlier starter code', () => {
 
   it('costs no late days when staff push it, unlike work that looks like an update', async () => {
     const added = { [`${LAB}/helper.ts`]: 'export const helper = 1;\n' };
-    keepStarterCode(starterWith(added), lab, folder);
+    keepEarlier(added);
     const { push } = repository();
     push(-1, work(1));
     push(1, added, 'teacher');

@@ -111,7 +111,12 @@ describe('a section', () => {
   it("that is unknown doesn't make a punctual upload late once it is known", () => {
     on('10');
     const { book } = termIn(term(inSections('')));
-    const { at } = decideTime(book, 'lab3', { platform: 'Canvas' }, { work: book.workOf('ada')[0] }, [], []);
+    const found = {
+      upload: { platform: 'Canvas' },
+      author: { work: book.workOf('ada')[0] },
+      isPunctual: true,
+    };
+    const { at } = decideTime(book, 'lab3', found, { given: [], seenAt: book.now });
     expect(Date.parse(at)).toBe(Date.parse(oslo('2020-02-04T23:59')));
   });
 
@@ -359,10 +364,10 @@ describe('a student who leaves a group', () => {
   it('keeps uploaded work and a typed extension of a group that has dissolved', () => {
     on('12');
     const covered = {
-      'seen.jsonl': `{"lab":"lab3","what":"covered","at":"2020-02-11T10:00:00Z","hash":"h"}\n`,
+      'seen.jsonl': `{"lab":"lab3","what":"download","at":"2020-02-11T10:00:00Z","hash":"h"}\n`,
     };
     const folder = term({ ...uploaded('North', ['ada', 'bob']), ...typed('3,North,,2,,why'), ...covered });
-    expect(findingsIn(folder, 'missing-upload').flatMap(({ owners }) => owners)).toEqual(['eve']);
+    expect(findingsIn(folder, 'no-upload').flatMap(({ owners }) => owners)).toEqual(['eve']);
     const findings = findingsIn(folder, 'group-changed');
     expect(findings.map(({ owners, isBlocking }) => [owners, isBlocking])).toEqual([
       [['ada'], true],

@@ -32,6 +32,7 @@ export const overlay: Overlay = {
   files: [{ path: 'a.ts', text: 'export {};\n' }],
   hash: 'f'.repeat(64),
   outside: [],
+  versions: [],
   flags: [],
 };
 

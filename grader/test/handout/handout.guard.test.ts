@@ -9,6 +9,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
+import { unzipSync } from 'fflate';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { handoutTree } from '../../src/authoring/handout/contents.ts';
 import { writeRepository } from '../../src/authoring/handout/repository.ts';
@@ -161,6 +162,21 @@ describe('a clone of the assignment repository', () => {
     expect([points, of, hiddenNotRun]).toEqual([0, 70, 30]);
     expect(new Set(checks.map(({ failure }) => failure?.kind))).toEqual(new Set(['not-implemented']));
     expect(exitCode).toBe(1);
+  });
+
+  it('writes the graded files for handing in, and says if they do not load', async () => {
+    const packed = () => Object.keys(unzipSync(readFileSync(join(clone, 'lab4-paxos.zip'))));
+    expect((await command(clone, 'lab4', '--zip')).exitCode).toBe(0);
+    expect(packed()).toEqual(['acceptor.ts', 'learner.ts', 'paxos-node.ts', 'proposer.ts']);
+    expect(await git(clone, 'status', '--short', '--', '*.zip')).toBe('');
+    writeFileSync(join(clone, 'skeletons/lab4-paxos/learner.ts'), "import './round.ts';\n");
+    writeFileSync(join(clone, 'skeletons/lab4-paxos/round.ts'), 'export const = 1;\n');
+    const { stdout, exitCode } = await command(clone, 'lab4', '--zip');
+    expect([exitCode, stdout, packed().at(-1)]).toEqual([
+      1,
+      expect.stringContaining('round.ts:1'),
+      'round.ts',
+    ]);
   });
 
   it('gives the solution all public points', async () => {

@@ -12,10 +12,12 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import fc from 'fast-check';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { zipOf } from '../../src/authoring/course/received.ts';
 import { renewFiles } from '../../src/authoring/lab/generated-files.ts';
 import { outdatedSkeletons } from '../../src/authoring/lab/skeletons.ts';
 import { requireOnlyStarterCode } from '../../src/authoring/lab/starter-code.ts';
 import { readLab } from '../../src/course/catalogue.ts';
+import { RECEIVED, skeletonFiles, starterCodeOf } from '../../src/course/starter-code.ts';
 import { listFiles } from '../../src/files/list.ts';
 import { writeTree } from '../../src/files/write.ts';
 import { FakeGitHub } from '../github/server.ts';
@@ -145,4 +147,15 @@ it('npm pack, init and learn refuse a checkout with work', async () => {
     expect([failed, all]).toEqual([true, expect.stringContaining(`${SKELETON}/learner.ts`)]);
   }
   expect(listFiles(out)).toEqual([]);
+});
+
+it("takes no one's work in skeletons/ for starter code", () => {
+  const course = copyOf('labs', SKELETON, `${PRIVATE}/solution`, `${PRIVATE}/starter`);
+  appendFileSync(join(course, SKELETON, 'learner.ts'), WORK);
+  const lab = readLab(4);
+  vi.stubEnv('DS_LABS_COURSE', course);
+  expect(starterCodeOf(lab)).toEqual(skeletonFiles(join(root, SKELETON)));
+  rmSync(join(course, PRIVATE), { recursive: true });
+  writeTree(course, [[RECEIVED, zipOf([[`${SKELETON}/learner.ts`, Buffer.from('// Ours\n')]])]]);
+  expect(starterCodeOf(lab)).toEqual([{ path: 'learner.ts', text: '// Ours\n' }]);
 });

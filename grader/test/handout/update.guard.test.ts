@@ -1,10 +1,12 @@
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { unzipSync } from 'fflate';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { requirePlainClone } from '../../src/authoring/handout/plain-clone.ts';
 import { writeRepository } from '../../src/authoring/handout/repository.ts';
 import { updateHandout } from '../../src/authoring/handout/update.ts';
+import { zipOfUpdate } from '../../src/authoring/handout/update-zip.ts';
 import { hashesOf, MANIFEST, type Tree } from '../../src/course/assignment-manifest.ts';
 import { runCommand } from '../run-command.ts';
 import { scratchFolder } from '../scratch-folder.ts';
@@ -65,6 +67,20 @@ async function commit(path: string, content: string): Promise<void> {
 const update = (files: Readonly<Record<string, string>>) => updateHandout(clone, handout(files));
 
 describe('handout --update', () => {
+  it("packs no file of a student's own, except in a lab that is new", () => {
+    const packed = (files, added) => {
+      const { changed } = update(files);
+      return Object.keys(unzipSync(zipOfUpdate(handout(files), added, changed))).filter((path) =>
+        path.startsWith('skeletons/'),
+      );
+    };
+    const given = 'skeletons/lab3-a/given.ts';
+    expect(packed(SECOND, ['lab4'])).toEqual([given, 'skeletons/lab4-b/new.ts']);
+    expect(packed({ ...SECOND, 'dist/cli.mjs': 'three\n', 'skeletons/lab3-a/more.ts': '' }, [])).toEqual([
+      given,
+    ]);
+  });
+
   it('removes and merges files in a repository with SHA-256', async () => {
     const stream = await git(clone, 'fast-export', '--all');
     clone = join(space, 'sha256');

@@ -90,7 +90,7 @@ const SCRIPTS: Record<string, [Term['platform'], Script]> = {
     'moodle',
     [
       (play) => play.source('lab3'),
-      '!collect --lab 3 --from ~/lab3.zip --times ~/lab3-times.csv',
+      '!collect --lab 3 --from ~/lab3.zip --times ~/lab3-times.csv --downloaded 2020-02-12T10:00',
       '!complete --lab 3',
       'deadline --yes',
       `adjust ${ANN} --points=+5 --reason good`,

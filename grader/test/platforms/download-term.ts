@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strToU8, zipSync } from 'fflate';
+import { vi } from 'vitest';
 import { listFiles } from '../../src/files/list.ts';
+import { collectDownload } from '../../src/platforms/downloads/collect.ts';
 import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
 import { COURSE, Uploads } from '../gradebook/doubt.ts';
 import { folderWith, resultFiles, writeInto } from '../gradebook/folders.ts';
@@ -59,12 +61,36 @@ export class DownloadTerm extends Uploads {
     return runCommand(this.folder, ...args, '--private', this.folder);
   }
 
-  async collect(files, times = undefined) {
+  /** With `isWhole`, a person then says that those whom it leaves out have no work. */
+  async collect(files, times = undefined, { downloaded = 'now', isWhole = true } = {}) {
     const input = folderWith({ 'all.zip': zip(files), 'times.csv': times ?? '' });
-    const more = times ? ['--times', join(input, 'times.csv')] : [];
-    const run = await this.run('collect', '--lab', '3', '--from', join(input, 'all.zip'), ...more);
+    const given = {
+      from: join(input, 'all.zip'),
+      times: times && join(input, 'times.csv'),
+      downloaded: downloaded || undefined,
+    };
+    const options = Object.entries(given).flatMap(([name, value]) => (value ? [`--${name}`, value] : []));
+    const run = await this.run('collect', '--lab', '3', ...options);
+    if (isWhole && run.exitCode !== 2)
+      await this.answering({ ...given, early: true }, (question) => /nothing/.test(question));
     this.gradeAll();
     return run;
+  }
+
+  /** Collects with a person at the terminal. Returns the questions. */
+  async answering(download, answer, time = undefined) {
+    const questions: string[] = [];
+    const asking = (reply) => async (question) => {
+      questions.push(question);
+      return reply(question);
+    };
+    const log = vi.spyOn(console, 'log').mockImplementation(() => {});
+    await collectDownload(this.folder, this.course, [3], download, {
+      ask: asking(answer),
+      askLine: asking(() => time),
+    }).finally(() => log.mockRestore());
+    this.gradeAll();
+    return questions;
   }
 
   gradeAll() {

@@ -27,6 +27,7 @@ async function collect(
     '--from',
     'in/all.zip',
     ...(times ? ['--times', 'in/times.csv'] : []),
+    ...['--downloaded', 'now'],
     '--private',
     term.folder,
   ];

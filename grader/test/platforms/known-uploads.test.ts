@@ -25,7 +25,7 @@ it.each([
 });
 
 it.each([
-  ['questions-1.md', 'alderada_LATE_11_5_', () => 'Answers', undefined],
+  ['notes-1.md', 'alderada_LATE_11_5_', () => 'Answers', undefined],
   [
     'my.tar.gz',
     'alderada_LATE_11_5_',

@@ -1,10 +1,11 @@
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { zipSync } from 'fflate';
 import { create } from 'tar';
 import { afterEach, expect, it, vi } from 'vitest';
 import { openZip } from '../../src/files/zip.ts';
-import { openTarball } from '../../src/platforms/downloads/archive.ts';
+import { openDownload, openTarball } from '../../src/platforms/downloads/archive.ts';
 import { readContents } from '../../src/platforms/downloads/contents.ts';
 import { uploadsIn } from '../../src/platforms/downloads/layout.ts';
 import { folderWith } from '../gradebook/folders.ts';
@@ -89,7 +90,7 @@ it.each([
 ])('rejects a zip with the %s %i', async (field, value, reason) => {
   for (const level of [0, 6])
     expect(await read({ 'a_1_1_my.zip': withField(level, field, value) })).toEqual([
-      { files: new Map(), problem: `my.zip can't be unpacked${reason}` },
+      { files: new Map(), problem: `my/a.ts can't be unpacked${reason}` },
     ]);
 });
 
@@ -140,10 +141,43 @@ it('rejects archives that are too large, cut off or compressed twice', async () 
   const bytes = gzipSync(tarball(files));
   await expect(openZip(zip(files), 1)).rejects.toThrow('more than 1 files');
   await expect(openTarball(bytes, 1, 1e6)).rejects.toThrow('more than 1 files');
-  await expect(openTarball(bytes, 9, 1000)).rejects.toThrow(RangeError);
+  await expect(openTarball(gzipSync(tarball({ log: 'x'.repeat(2 ** 20) })), 9, 2 ** 20)).rejects.toThrow(
+    'more than 1 MiB',
+  );
   await expect(openTarball(gzipSync(bytes), 9, 1e6)).rejects.toThrow('twice');
   for (const length of [0, 100, 514])
     await expect(openTarball(gzipSync(gunzipSync(bytes).subarray(0, length)), 9, 1e6)).rejects.toThrow(
       'TAR_',
     );
+});
+
+it('names a link, and reads none', async () => {
+  const linked = zipSync({ 'a.ts': [Buffer.from('../b.ts'), { os: 3, attrs: 0o120777 * 2 ** 16 }] });
+  expect(await read({ 'a_1_1_my.zip': linked })).toEqual([
+    { files: new Map(), problem: 'my/a.ts is a link' },
+  ]);
+});
+
+it('unpacks inner archives, up to a limit that it names', async () => {
+  const nested = (depth) => (depth === 1 ? zip({ 'a.ts': CODE }) : zip({ 'in.zip': nested(depth - 1) }));
+  expect(await contents({ 'a_1_1_my.zip': nested(4) })).toEqual([['my/in/in/in/a.ts', false]]);
+  expect((await read({ 'a_1_1_my.zip': nested(5) }))[0].problem).toContain('inside 4 other archives');
+});
+
+it("leaves out a picture with an invalid name, and holds nothing against the upload's other files", async () => {
+  expect(await contents({ 'a_1_1_my.zip': zip({ 'a.ts': CODE, [`${'x'.repeat(300)}.png`]: '' }) })).toEqual([
+    ['my/a.ts', false],
+  ]);
+});
+
+// Other systems have only names in UTF-8.
+it.runIf(process.platform === 'linux')("reads a folder whose name isn't UTF-8", async () => {
+  const folder = folderWith({});
+  const odd = Buffer.from(`${folder}/\xdcbung`, 'latin1');
+  mkdirSync(odd);
+  writeFileSync(Buffer.concat([odd, Buffer.from('/a.ts')]), CODE);
+  const download = await openDownload(folder);
+  const [[{ path }, bytes]] = await download.read(download.entries);
+  rmSync(odd, { recursive: true });
+  expect([path, String(bytes)]).toEqual(['\uFFFDbung/a.ts', CODE]);
 });

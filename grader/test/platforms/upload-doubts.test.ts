@@ -57,7 +57,7 @@ it("holds back no one for a stranger's upload if the platform knows them as some
   const moodle = new DownloadTerm();
   const sheet = worksheetOfGroup([2, 'Bo Birch', '', '-', 'No submission'], [4, 'Eve Elm', '']);
   await moodle.collect({ 'Eve Elm_4_assignsubmission_file/a.ts': '70' }, sheet);
-  const unlisted = 'unassigned-upload missing-upload';
+  const unlisted = 'unassigned-upload';
   expect(moodle.outcome()).toEqual([unlisted, undefined, unlisted]);
 });
 
@@ -111,7 +111,7 @@ it("asks for the time of an upload that may be earlier than a partner's late cop
   const term = new DownloadTerm('lab3,north,ada\nlab3,north,bo\n');
   const rows = `${times('28 20:00').trimEnd()}\nbo,2020-02-05 20:00\nbo,2020-02-06 20:00\n`;
   await term.collect({ 'alderada_LATE_11_2_a.ts': '100', 'birchbo_22_1_a.ts': '100' }, rows);
-  expect(term.outcome()).toEqual(['several-times', 'several-times', undefined]);
+  expect(term.outcome()).toEqual(['no-time', 'no-time', undefined]);
 });
 
 it('asks for the time of an upload that has none, although a late copy has one', async () => {
@@ -134,7 +134,7 @@ it.each(['north', 'redrocket'])(
   async (name) => {
     const term = new DownloadTerm('lab3,north,ada\nlab3,north,bo\n');
     await term.collect({ [`${name}_11_1_a.ts`]: '100' }, `${times('05 20:00')}bo,2020-02-06 20:00\n`);
-    expect(term.outcome()).toEqual(['several-times', 'several-times', undefined]);
+    expect(term.outcome()).toEqual(['no-time', 'no-time', undefined]);
   },
 );
 
@@ -148,13 +148,13 @@ it('gives each upload its own row of a table of times', async () => {
 });
 
 it.each([
-  ['several-times', times('07 20:00', '08 20:00')],
-  ['late-upload', times('06 20:00')],
-])('finds %s, which a time settles without grading again', async (kind, table) => {
+  ['several times are given', times('07 20:00', '08 20:00')],
+  ['late, but its time', times('06 20:00')],
+])('says "%s", which a time settles without grading again', async (text, table) => {
   const term = new DownloadTerm();
   const files = { 'alderada_LATE_11_1_a.ts': '100' };
   await term.collect(files, table);
-  expect(term.outcome()[0]).toContain(kind);
+  expect(term.lab('ada').blockers).toMatchObject([{ kind: 'no-time', text: expect.stringContaining(text) }]);
   const [{ at }] = remediesOf(term, 'ada');
   term.write('submissions.csv', term.read('submissions.csv').replace(',,none', `,${at},staff`));
   expect(term.outcome()[0]).toBe(100);
@@ -200,8 +200,9 @@ it('names the id of an upload without code, which staff can choose', async () =>
   const term = new DownloadTerm();
   await term.collect({ 'alderada_11_1_report.pdf': '' });
   const [{ text, remedies }] = term.lab('ada').blockers;
-  expect(text).toContain(remedies[0].commit.slice(0, 12));
-  term.write('choices.csv', `lab,owner,commit,reason\nlab3,ada,${remedies[0].commit},why\n`);
+  const { commit } = remedies.find(({ type }) => type === 'choose');
+  expect(text).toContain(commit.slice(0, 12));
+  term.write('choices.csv', `lab,owner,commit,reason\nlab3,ada,${commit},why\n`);
   expect(term.outcome()[0]).toBe(0);
 });
 
@@ -211,7 +212,7 @@ it('holds back only the author of a broken archive', async () => {
     ...{ 'alderada_11_1_a.ts': '50', 'alderada_11_2_rest.zip': 'broken', 'cedarcy_33_4_a.ts': '70' },
     'birchbo_22_3_my.zip': zip({ 'a.ts': '60', b: '', 'b/c.ts': '' }),
   });
-  expect(term.outcome()).toEqual(['incomplete-upload', 'incomplete-upload', 70]);
+  expect(term.outcome()).toEqual(['overlooked-work', 'overlooked-work', 70]);
 });
 
 it('holds back a group whose upload comes from a student who moved to another', async () => {
@@ -243,13 +244,13 @@ it.each([
 ])('holds back a student whose older upload is collected after a download %s', async (_, table) => {
   const term = new DownloadTerm();
   await term.collect({ 'alderada_11_10_a.ts': '100' }, table);
-  await term.collect({ 'alderada_11_9_a.ts': '24' });
+  await term.collect({ 'alderada_11_9_a.ts': '24' }, undefined, { downloaded: '2020-02-20 12:00' });
   expect(term.outcome()[0]).toBe('competing-uploads');
 });
 
 it("counts a Canvas group's second upload, although it has another member's id", async () => {
   const term = new DownloadTerm(NORTH);
-  await term.collect({ 'teamrocket_11_9_a.ts': '24' });
+  await term.collect({ 'teamrocket_11_9_a.ts': '24' }, undefined, { downloaded: '2020-02-05 12:00' });
   await term.collect({ 'teamrocket_22_10_a.ts': '100' });
   expect(term.outcome()).toEqual([100, 100, undefined]);
 });

@@ -147,6 +147,9 @@ export const VARIANTS = {
   'no-jail': 'unofficial',
   'other-rules': 'other-conditions',
   'upload-without-code': 'unreadable',
+  'late-upload': 'no-time',
+  'several-times': 'no-time',
+  'incomplete-upload': 'overlooked-work',
 } as const;
 
 export const KINDS_WITH_REMEDIES = (Object.keys(KINDS) as FindingKind[]).filter(
@@ -280,6 +283,10 @@ export const CASES: Record<string, FileContents> = {
   'late-upload': uploads({ at: '', times: [ON_TIME], isLate: true }),
   'several-times': uploads({ at: '', times: [ON_TIME, VERY_LATE] }),
   'changed-time': uploads({ times: [LATE] }),
+  'no-upload': {
+    ...uploads({}),
+    'seen.jsonl': `${JSON.stringify({ lab: 'lab3', what: 'download', at: VERY_LATE, hash: 'h' })}\n`,
+  },
   'missing-upload': withStatus({ at: LATE, isDownloaded: false }),
   'missing-extension': withStatus({ extension: VERY_LATE }),
   'other-lateness': withStatus({ secondsLate: { min: 60, max: 60 } }),

@@ -5,6 +5,8 @@ const first = () => ({
   checks: { lab3: 0, lab4: 0 },
   starter: { lab3: 0, lab4: 0 },
   tool: 0,
+  /** Whether the last download has the whole class. */
+  isDownloadWhole: true,
   /** The text of `labs/course.json`, if the term takes its rules from there. */
   course: undefined as string | undefined,
 });

@@ -60,10 +60,25 @@ vi.mock(import('../../src/course/course-here.ts'), async (original) => {
     readCourseHere: () => (editions.course ? readCourse(editions.course, real.FILE) : { ...course, labs }),
   };
 });
-// An assistant at a terminal agrees to everything.
+// An assistant at a terminal agrees to everything, and anyone who has downloaded the whole class knows who has no work.
 vi.mock(import('../../src/cli/staff/ask.ts'), async (original) => {
   const real = await original();
-  return { ...real, askInTerminal: async (...args) => process.stdin.isTTY || real.askInTerminal(...args) };
+  const { editions } = await import('./editions.ts');
+  const askInTerminal: typeof real.askInTerminal = async (question, option) =>
+    question.includes('submitted nothing')
+      ? editions.isDownloadWhole
+      : process.stdin.isTTY || real.askInTerminal(question, option);
+  return { askInTerminal, askLine: async () => undefined };
+});
+// The model changes the starter code in skeletons/, and has no solutions to generate it from.
+vi.mock(import('../../src/course/starter-code.ts'), async (original) => {
+  const real = await original();
+  const { join } = await import('node:path');
+  return {
+    ...real,
+    starterCodeOf: ({ manifest }) =>
+      real.skeletonFiles(join(import.meta.dirname, '../../../skeletons', manifest.folder)),
+  };
 });
 
 // For speed, the tool isn't hashed, labs have three checks, each file is parsed once, and HTML that no test reads isn't rendered.

@@ -6,6 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { unzipSync, zipSync } from 'fflate';
 import * as z from 'zod';
+import { RECEIVED } from '../../course/starter-code.ts';
 import { TOOL } from '../../course/tool.ts';
 import { OLD_ORIGIN } from '../../files/formats/versions.ts';
 import { sha256 } from '../../files/hash.ts';
@@ -16,9 +17,8 @@ import type { Tree } from './merge-trees.ts';
 
 export const ORIGIN = 'vendor/origin.json';
 const SCHEMA = 'lab-origin/12';
-const NAME = 'received.zip';
 /** The copies of the public and the private files. */
-export const COPIES: readonly string[] = [`vendor/${NAME}`, `solutions-private/${NAME}`];
+export const COPIES: readonly string[] = [RECEIVED, 'solutions-private/received.zip'];
 
 export const Origin = z.object({
   schema: z.enum([OLD_ORIGIN, SCHEMA]),

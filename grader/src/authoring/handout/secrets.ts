@@ -1,6 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
+import { generateSkeleton, solutionParts } from '../../course/builder/generate-skeleton.ts';
+import { HANDWRITTEN } from '../../course/builder/starter-files.ts';
 import { type Lab, privateFolder } from '../../course/catalogue.ts';
 import { displacedLabs } from '../../course/lab-folders.ts';
 import { readExactFile, requireTable } from '../../files/csv.ts';
@@ -9,9 +11,7 @@ import { parseJson } from '../../files/json.ts';
 import { listFiles } from '../../files/list.ts';
 import { blobIds } from '../../submissions/overlay.ts';
 import { privateFolderPath } from '../../term/gradebook/gradebook.ts';
-import { generateSkeleton, solutionParts } from '../lab/generate-skeleton.ts';
 import { readMutants } from '../lab/mutants.ts';
-import { HANDWRITTEN } from '../lab/skeletons.ts';
 import { isCommonCode } from './common-code.ts';
 import { scannedLabs } from './scanned-labs.ts';
 import { SEQUENCE_LENGTH, sequencesOf, words } from './words.ts';

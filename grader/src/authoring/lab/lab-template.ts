@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { toolRoot } from 'harness/runtime';
+import { generateSkeleton } from '../../course/builder/generate-skeleton.ts';
 import { listFiles } from '../../files/list.ts';
-import { generateSkeleton } from './generate-skeleton.ts';
 
 export interface LabName {
   readonly id: string;

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { originalsPath, toolRoot } from 'harness/runtime';
 import * as z from 'zod';
+import { HANDWRITTEN, skeletonOf } from '../../course/builder/starter-files.ts';
 import { numberOfFolder } from '../../course/lab-folders.ts';
 import { quote } from '../../course/shell-text.ts';
 import { sha256 } from '../../files/hash.ts';
@@ -14,7 +15,6 @@ import { UsageError } from '../../usage-error.ts';
 import { readAll, treeOf } from '../course/course-files.ts';
 import { readCopies } from '../course/received.ts';
 import { isFromTemplate } from './generated-files.ts';
-import { HANDWRITTEN, skeletonOf } from './skeletons.ts';
 
 type Files = readonly (readonly [path: string, content: Buffer])[];
 

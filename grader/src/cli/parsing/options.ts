@@ -28,6 +28,12 @@ export const DOWNLOAD = {
     ),
     needs: ['from'],
   },
+  downloaded: {
+    ...text(
+      'When the download was made: a time, or now. A terminal asks for it, and a plain folder is taken as of now',
+    ),
+    needs: ['from'],
+  },
 } as const;
 export const BY = text('Who made the decision (default: your name in git)');
 

@@ -9,11 +9,15 @@ export async function askInTerminal(
   question: string,
   option: string | null = '--yes',
 ): Promise<boolean | undefined> {
-  if (!process.stdin.isTTY) {
-    if (option !== null) console.log(`${question} Add ${option} to agree without a terminal.`);
-    return undefined;
-  }
-  if (process.stdin.readableEnded) return undefined;
+  if (!process.stdin.isTTY && option !== null)
+    console.log(`${question} Add ${option} to agree without a terminal.`);
+  const word = (await askLine(`${question} [y/N]`)) ?? '';
+  return /^(y|yes|n|no)$/i.test(word) ? /^y/i.test(word) : undefined;
+}
+
+/** Asks for a line of text. Undefined for Ctrl+D, and without a terminal. */
+export async function askLine(question: string): Promise<string | undefined> {
+  if (!process.stdin.isTTY || process.stdin.readableEnded) return undefined;
   const terminal = createInterface({ input: process.stdin, output: process.stdout });
   const answer = await new Promise<string | undefined>((resolve) => {
     terminal.once('close', () => resolve(undefined));
@@ -22,10 +26,9 @@ export async function askInTerminal(
       console.log('');
       process.kill(process.pid, 'SIGINT');
     });
-    terminal.question(`${plainText(question)} [y/N] `, resolve);
+    terminal.question(`${plainText(question)} `, resolve);
   });
   terminal.close();
   if (answer === undefined) console.log('');
-  const word = answer?.trim() ?? '';
-  return /^(y|yes|n|no)$/i.test(word) ? /^y/i.test(word) : undefined;
+  return answer?.trim();
 }

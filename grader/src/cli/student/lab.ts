@@ -95,6 +95,7 @@ const OPTIONS = {
   serve: { type: 'string', array: true, describe: 'Run one of your servers on a port, such as http 8080' },
   test: flag('Run your own tests (*.test.ts)'),
   quiz: flag('Practice: answer a question about your own code'),
+  zip: flag('Write the file to hand in, with exactly the files that are graded'),
   impl: text('Use the files in this folder instead of your folder in skeletons/'),
   solution: flag('Staff: use the reference solution'),
 } as const;
@@ -102,10 +103,11 @@ const OPTIONS = {
 const SELF_STUDY_OPTIONS = {
   ...OPTIONS,
   format: { ...OPTIONS.format, hidden: true },
+  zip: { ...OPTIONS.zip, hidden: true },
   solution: { ...OPTIONS.solution, hidden: true },
 } as const;
 /** The options that say what the command does. Only one of them can be given. */
-const MODES = ['example', 'check', 'replay', 'explore', 'cluster', 'serve', 'test', 'quiz'] as const;
+const MODES = ['example', 'check', 'replay', 'explore', 'cluster', 'serve', 'test', 'quiz', 'zip'] as const;
 /** These options exclude `--open`, because they leave no page to open. */
 const WITHOUT_PAGE = ['watch', 'debug', 'export'] as const;
 
@@ -124,7 +126,7 @@ export function labCommands(): Command[] {
       example: '--check --watch',
       shouldRecoverOptions: true,
       options: () => optionsOf(labOf()),
-      ordinary: ['example', 'check', 'watch', 'only', 'open', 'replay', 'test'],
+      ordinary: ['example', 'check', 'watch', 'only', 'open', 'replay', 'test', 'zip'],
       refusals: ({ impl }) => {
         const lab = labOf();
         const isPractice = typeof impl === 'string' && isPracticeFolder(resolve(impl), lab);
@@ -173,7 +175,9 @@ async function labCommand(named: Lab, course: Course, options: LabOptions): Prom
   const lab = isPractice ? practiceLab(named.manifest, named.hash) : named;
   // Tests, servers and labs with sockets are ordinary programs. All other code runs in the locked realm.
   const isUnlocked =
-    mode === 'test' || mode === 'serve' || (hasSockets(lab) && mode !== undefined && mode !== 'example');
+    mode === 'test' ||
+    mode === 'serve' ||
+    (hasSockets(lab) && mode !== undefined && mode !== 'example' && mode !== 'zip');
   // A debugger can't reach a process in the jail.
   const canJail = (mode === 'check' || mode === 'replay') && !options.debug;
   if (isUnlocked)
@@ -206,6 +210,8 @@ async function labCommand(named: Lab, course: Course, options: LabOptions): Prom
       const command = commandFor(lab, options, '--test');
       return runOwnTests(lab, course, { ...options, folder, command, source: sourceOf(folder, lab) });
     }
+    case 'zip':
+      return (await import('./hand-in.ts')).writeHandIn(lab, folder, commandFor(lab, options, '--check'));
     case 'quiz':
       return (await import('./quiz.ts')).quiz(lab, folder, options.seed);
   }

@@ -1,5 +1,6 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
+import { join } from 'node:path';
 import { compileFunction } from 'node:vm';
 import {
   builtFile,
@@ -7,8 +8,10 @@ import {
   type ExpectedCheck,
   type LabManifest,
   type Requirement,
+  type SourceFile,
 } from 'harness/runtime';
 import { sha256 } from '../../files/hash.ts';
+import { listFiles } from '../../files/list.ts';
 import type { Bundle, LabBundler } from './bundler.ts';
 import { hashChecks } from './check-hashes.ts';
 import type { CheckHashes, Part } from './protocol.ts';
@@ -33,6 +36,8 @@ export async function buildPart(bundler: LabBundler, folder: string, part: Part)
     }
     case 'example':
       return JSON.stringify([await bundler.checks(`${staff}/example`)]);
+    case 'starter':
+      return JSON.stringify(await buildStarterCode(bundler, folder));
     case 'oral':
       return JSON.stringify(await defaultExport(bundler, `${staff}/oral/questions.ts`));
   }
@@ -76,6 +81,21 @@ async function buildCluster(
   const cluster = await bundler.file(path);
   const { load, costs } = runFile<{ readonly load?: object; readonly costs?: object }>(cluster.code, path);
   return { cluster, ...((load ?? costs) && { hasLoad: true }) };
+}
+
+async function buildStarterCode(bundler: LabBundler, folder: string): Promise<SourceFile[]> {
+  // The generator is slow to load.
+  const { generatedFiles, HANDWRITTEN } = await import('./starter-files.ts');
+  const [solution, handwritten] = [
+    `solutions-private/${folder}/solution`,
+    `solutions-private/${folder}/${HANDWRITTEN}`,
+  ];
+  for (const source of [solution, handwritten].filter((one) => bundler.inputs.add(one)))
+    for (const path of readdirSync(source, { recursive: true, encoding: 'utf8' }))
+      bundler.inputs.add(join(source, path));
+  const files = generatedFiles(solution, await readManifest(bundler, folder));
+  for (const path of listFiles(handwritten)) files.set(path, readFileSync(join(handwritten, path), 'utf8'));
+  return [...files.keys()].sort().map((path) => ({ path, text: files.get(path) ?? '' }));
 }
 
 async function buildCheckHashes(bundler: LabBundler, folder: string): Promise<CheckHashes> {

@@ -79,6 +79,8 @@ const FinalPart = z.union(
 );
 
 /** `labs/course.json` as written. Everything about people is in the private folder. */
+const PLATFORMS = ['github', 'canvas', 'moodle', 'gradescope', 'folder'] as const;
+
 export const Settings = z.strictObject({
   $schema: z.string().optional(),
   title: z.string().min(1),
@@ -102,6 +104,12 @@ export const Settings = z.strictObject({
   suggestEdits: z.boolean().optional(),
   /** From their own deadline on, students are told whether their work passes so far. Off if absent. */
   earlyVerdict: z.boolean().optional(),
+  /** Where students submit. If absent, the rules name the platforms that the term has used. */
+  platform: z
+    .union([z.enum(PLATFORMS), z.array(z.enum(PLATFORMS)).min(1)], {
+      error: `must be one of ${PLATFORMS.join(', ')}, or a list of them`,
+    })
+    .optional(),
   labs: z.array(CourseLab).min(1),
   /** No submissions are accepted after this. */
   lastDay: writtenTime,

@@ -10,6 +10,7 @@ import { highestFailing, markText, passes, passMarkOf } from '../policy/pass-mar
 import { formatTimes, hasSections, isBySection } from '../policy/sections.ts';
 import { labNames, passingRules, staffRules } from './conditions.ts';
 import type { Platform } from './platform.ts';
+import { statedPlatforms } from './platform.ts';
 import { feedbackRules, submittingRules, timeRules } from './submitting.ts';
 
 /** All of it is plain text, which each output escapes. */
@@ -22,7 +23,8 @@ export interface RulesSection {
 type CourseLab = Course['labs'][number];
 
 /** The rules of a course for its students. They don't mention what the course doesn't have. Dates may be weeks. */
-export function courseRules(given: Course, platforms: readonly Platform[] = []): RulesSection[] {
+export function courseRules(given: Course, used: readonly Platform[] = []): RulesSection[] {
+  const platforms = statedPlatforms(given) ?? used;
   const course = { ...given, labs: [...given.labs].sort((a, b) => byLabNumber(a.id, b.id)) };
   return [
     deadlines(course),

@@ -6,19 +6,21 @@ import { BRANCH_RULE, GOING_BACK, MERGE_RULE, TIME_RULE } from './time-rule.ts';
 
 /** Such as `Canvas`. Empty if the term has no uploads to a platform. */
 function uploadSites(platforms: readonly Platform[]): string {
-  return platforms.filter((one) => one !== 'GitHub').join(' or ');
+  return platforms.filter((one) => one !== 'GitHub' && one !== 'folder').join(' or ');
 }
 
 function takesFiles(platforms: readonly Platform[]): boolean {
-  return !platforms.includes('GitHub') || uploadSites(platforms) !== '';
+  return platforms.length === 0 || platforms.some((one) => one !== 'GitHub');
 }
 
 export function submittingRules(course: Course, platforms: readonly Platform[]): string[] {
   const isOnGitHub = platforms.includes('GitHub');
   const sites = uploadSites(platforms);
   const rules: string[] = [];
-  if (isOnGitHub && sites !== '')
-    rules.push(`Staff tell you which labs you submit on GitHub, and which in ${sites}.`);
+  if (isOnGitHub && takesFiles(platforms))
+    rules.push(
+      `Staff tell you which labs you submit on GitHub, and which ${sites === '' ? 'as a zip file' : `in ${sites}`}.`,
+    );
   if (isOnGitHub)
     rules.push(
       'On GitHub, each push to the default branch (usually main) submits the labs whose files it changed. Work on another branch counts only once you merge it.',
@@ -27,11 +29,17 @@ export function submittingRules(course: Course, platforms: readonly Platform[]):
     );
   if (takesFiles(platforms))
     rules.push(
-      `Make a zip file of the folder with your code for the lab, and ${sites === '' ? 'submit it where staff tell you' : `upload it to the lab's assignment in ${sites}`}. Make sure that it has your latest files.`,
+      `The command npm run ${course.labs[0]?.id} -- --zip writes a zip file with your code for that lab, and each lab has the same option. ${handIn(platforms)}. Write it again after each change.`,
     );
   if (course.labs.some(({ work }) => work === 'group'))
     rules.push('A group submits one solution, which counts for all its members.');
   return rules;
+}
+
+function handIn(platforms: readonly Platform[]): string {
+  const sites = uploadSites(platforms);
+  if (sites === '') return 'Submit it where staff tell you';
+  return `Upload it to the lab's assignment in ${sites}${platforms.includes('folder') ? ', unless staff name another place' : ''}`;
 }
 
 export function timeRules(platforms: readonly Platform[]): string[] {
@@ -45,7 +53,8 @@ export function timeRules(platforms: readonly Platform[]): string[] {
 
 export function feedbackRules(course: Course, platforms: readonly Platform[]): string[] {
   const isOnGitHub = platforms.includes('GitHub');
-  const sites = uploadSites(platforms);
+  // Gradescope takes no files from staff.
+  const sites = uploadSites(platforms.filter((one) => one !== 'Gradescope'));
   const rules: string[] = [];
   if (isOnGitHub)
     rules.push(

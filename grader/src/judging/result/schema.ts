@@ -284,6 +284,8 @@ export const Result = z.object({
     outside: z.array(z.string()),
     /** The `flags` about the submission's files. In an official result, students see only these. */
     flags: z.array(z.string()).optional(),
+    /** In a plain folder: the other files and folders that may be the work. A folder ends with `/`. */
+    versions: z.array(z.string()).optional(),
   }),
   seed: z.int(),
   /** The pattern of --only. Then only matching checks count. */

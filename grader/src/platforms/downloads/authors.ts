@@ -145,12 +145,6 @@ export class Authors {
     return this.#named(name).length + this.#membersOf(name).length > 0;
   }
 
-  /** Whether a table of times has an upload of this student or group. */
-  hasTime(work: OwnerWork, isPlain: boolean): boolean {
-    const rows = isPlain ? this.#rowsByWork().get(work.owner) : this.#rowsOf(work, work.members, true);
-    return rows?.some(({ time }) => time !== '') ?? false;
-  }
-
   /** How much of a name and an id in Canvas is known. The name counts more, because the id of a file can equal that of a user. */
   fit({ name, id }: Pick<Upload, 'name' | 'id'>): number {
     return (

@@ -4,10 +4,13 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
 import type { SourceFile } from 'harness/runtime';
+import { decodeSource } from '../../files/decode.ts';
 import { sha256 } from '../../files/hash.ts';
 import { listFiles } from '../../files/list.ts';
 import { withScratch } from '../../files/scratch.ts';
 import { type Archive, ArchiveError, type Entry, isSkipped, openZip } from '../../files/zip.ts';
+import { shownPath } from '../../submissions/overlay.ts';
+import { isStarterCode } from '../../submissions/starter-history.ts';
 import { groupBy } from '../../term/lookup.ts';
 import { openTarball } from './archive.ts';
 import type { Upload } from './layout.ts';
@@ -20,6 +23,7 @@ export interface Contents {
   readonly problem: string | undefined;
 }
 
+type Named = Entry & { readonly file: string };
 type File = readonly [path: string, bytes: Uint8Array];
 
 /** For all files of an upload together, after unpacking. */
@@ -29,6 +33,14 @@ const MAX_ARCHIVE_BYTES = 500 * 2 ** 20;
 /** Even the list of an archive's files takes memory. */
 const MAX_LISTED_FILES = 50_000;
 const ARCHIVE_EXTENSION = /\.(zip|tar\.gz|tgz)$/i;
+const OTHER_ARCHIVE_EXTENSION = /\.(7z|rar|zipx|tar|(?<!\.tar\.)gz|t?bz2?|t?xz|zst)$/i;
+/** Archives within archives count too. */
+const MAX_ARCHIVES = 100;
+const MAX_DEPTH = 4;
+/** Code, answers, an archive, or without an extension perhaps a folder. */
+const MAY_BE_WORK = /\.([cm]?[jt]sx?|md|zip|t?gz)$|(^|\/)[^./]+$/i;
+const IN_HIDDEN_FOLDER = /(^|\/)\.[^/.][^/]*\//;
+const MAX_PROBLEMS = 5;
 const MAX_PATH_BYTES = 600;
 /** Canvas adds `-1` to `-7`, and then a UUID, before all extensions. */
 const CANVAS_SUFFIX =
@@ -40,7 +52,7 @@ export type ContentsOf = (upload: Upload) => Contents;
 export function withContents<T>(
   download: Archive,
   uploads: readonly Upload[],
-  work: (contentsOf: ContentsOf) => T,
+  work: (contentsOf: ContentsOf) => Promise<T>,
 ): Promise<T> {
   return withScratch('uploads', async (folder) => {
     const fileOf = (upload: Upload): string => join(folder, String(uploads.indexOf(upload)));
@@ -52,62 +64,79 @@ export function withContents<T>(
 
 export async function readContents(download: Archive, upload: Upload, limits = LIMITS): Promise<Contents> {
   const problems = new Set<string>();
-  const fitting = <T extends Entry>(entries: readonly T[], left: { bytes: number; files: number }): T[] =>
-    // Source files are small, so they are the last to be left out.
+  const files: File[] = [];
+  const packedHashes: string[] = [];
+  const takeFiles = budget(limits, 'files', problems);
+  const takeArchives = budget({ bytes: MAX_ARCHIVE_BYTES, files: MAX_ARCHIVES }, 'archives', problems);
+  const unpack = async (path: string, bytes: Uint8Array, depth: number): Promise<void> => {
+    if (depth === MAX_DEPTH) throw new ArchiveError(`it is inside ${MAX_DEPTH} other archives`);
+    const open = /\.zip$/i.test(path) ? openZip : openTarball;
+    const archive = await open(bytes, MAX_LISTED_FILES, MAX_ARCHIVE_BYTES);
+    const folder = path.replace(ARCHIVE_EXTENSION, '').replace(/(^|\/)\.*$/, '$1archive');
+    const inner = archive.entries.map((one) => ({
+      ...one,
+      file: `${folder}/${one.path.replace(/^(\.?\/)+/, '')}`,
+    }));
+    if (!isSkipped(folder)) await add(archive, inner, depth + 1);
+  };
+  const add = async (archive: Archive, all: readonly Named[], depth: number): Promise<void> => {
+    const visible = all.filter(({ file }) => !IN_HIDDEN_FOLDER.test(file));
+    for (const { file, isLink } of visible) {
+      if (isLink && MAY_BE_WORK.test(file)) problems.add(`${file} is a link`);
+      if (OTHER_ARCHIVE_EXTENSION.test(file))
+        problems.add(`${file} can't be unpacked (only .zip and .tar.gz can)`);
+    }
+    const real = all.filter(({ isLink }) => !isLink);
+    const packed = visible.filter(({ file, isLink }) => !isLink && ARCHIVE_EXTENSION.test(file));
+    for (const entry of [
+      ...takeFiles(real.filter((one) => !packed.includes(one))),
+      ...takeArchives(packed),
+    ]) {
+      const isPacked = packed.includes(entry);
+      try {
+        const bytes = (await archive.read([entry]))[0]?.[1] ?? new Uint8Array();
+        if (depth === 0) packedHashes.push(sha256(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)));
+        if (isPacked) await unpack(entry.file, bytes, depth);
+        else files.push([entry.file, bytes]);
+      } catch (error) {
+        const reason = error instanceof ArchiveError ? ` (${error.message})` : '';
+        problems.add(`${entry.file} can't be ${isPacked || depth > 0 ? 'unpacked' : 'read'}${reason}`);
+      }
+    }
+  };
+  await add(download, upload.files, 0);
+  const writable = writableFiles(files, problems);
+  if (upload.platform === 'Canvas') restoreNames(writable);
+  const named = [...problems].sort().slice(0, MAX_PROBLEMS);
+  return { packedHashes, files: writable, problem: named.join('; ') || undefined };
+}
+
+/** Returns a function that takes as many entries as still fit. Source files are small, so they are the last to be left out. */
+function budget(
+  limits: typeof LIMITS,
+  what: string,
+  problems: Set<string>,
+): (entries: readonly Named[]) => Named[] {
+  const left = { ...limits };
+  return (entries) =>
     entries
       .toSorted((a, b) => a.size - b.size || (a.path < b.path ? -1 : 1))
       .filter(({ size }) => {
         const fits = size <= left.bytes && left.files > 0;
         if (fits) Object.assign(left, { bytes: left.bytes - size, files: left.files - 1 });
-        else problems.add(`it has more than ${limits.bytes / 2 ** 20} MiB or ${limits.files} files`);
+        else
+          problems.add(
+            `it has more than ${left.files > 0 ? `${limits.bytes / 2 ** 20} MiB of` : limits.files} ${what}`,
+          );
         return fits;
       });
-  const orNothing = async (problem: string, read: () => Promise<File[]>): Promise<File[]> => {
-    try {
-      return await read();
-    } catch (error) {
-      problems.add(error instanceof ArchiveError ? `${problem} (${error.message})` : problem);
-      return [];
-    }
-  };
-  const left = { ...limits };
-  const isArchive = ({ file }: Upload['files'][number]): boolean => ARCHIVE_EXTENSION.test(file);
-  const loose = fitting(
-    upload.files.filter((one) => !isArchive(one)),
-    left,
-  );
-  const files = await orNothing('its files are damaged in the download', async () =>
-    (await download.read(loose)).map(([, bytes], index) => [loose[index]?.file ?? '', bytes]),
-  );
-  const packedHashes = files.map(([, bytes]) => sha256(Buffer.from(bytes)));
-  for (const packed of fitting(upload.files.filter(isArchive), { bytes: MAX_ARCHIVE_BYTES, files: 100 })) {
-    const unpacked = await orNothing(`${packed.file} can't be unpacked`, async () => {
-      const open = /\.zip$/i.test(packed.file) ? openZip : openTarball;
-      const [read] = await download.read([packed]);
-      const content = read?.[1] ?? new Uint8Array();
-      packedHashes.push(sha256(Buffer.from(content.buffer, content.byteOffset, content.length)));
-      const archive = await open(content, MAX_LISTED_FILES, MAX_ARCHIVE_BYTES);
-      const folder = packed.file.replace(ARCHIVE_EXTENSION, '').replace(/(^|\/)\.*$/, '$1archive');
-      if (isSkipped(folder)) return [];
-      const inner = await archive.read(fitting(archive.entries, left));
-      return inner.map(([{ path }, bytes]) => [`${folder}/${path.replace(/^(\.?\/)+/, '')}`, bytes]);
-    });
-    files.push(...unpacked);
-  }
-  const writable = writableFiles(files, problems);
-  if (upload.platform === 'Canvas') restoreNames(writable);
-  return { packedHashes, files: writable, problem: [...problems].sort().join('; ') || undefined };
 }
 
-/** The paths of the files that aren't among `versions` of the starter code. Each of them may be work. */
-export function ownPathsIn({ files }: Contents, versions: readonly SourceFile[]): string[] {
-  const plain = (text: string): string => text.replaceAll('\r\n', '\n');
-  const isOurs = ([name, bytes]: File): boolean =>
-    versions.some(
-      ({ path, text }) =>
-        posix.basename(path) === posix.basename(name) && plain(text) === plain(Buffer.from(bytes).toString()),
-    );
-  return [...files].filter((file) => !isOurs(file)).map(([path]) => path);
+/** The paths of the files that aren't starter code. Each of them may be work. */
+export function ownPathsIn({ files }: Contents, starterCode: readonly SourceFile[]): string[] {
+  return [...files].flatMap(([path, bytes]) =>
+    isStarterCode({ path, text: decodeSource(bytes) }, starterCode) ? [] : path,
+  );
 }
 
 export function hashOf({ files }: Pick<Contents, 'files'>): string {
@@ -127,7 +156,10 @@ export function hashOfFolder(folder: string, { platform }: Upload): string {
 function writableFiles(files: readonly File[], problems: Set<string>): Map<string, Uint8Array> {
   const safe = files.filter(([path]) => !isSkipped(path) && !/^HEAD(\/|$)/i.test(path));
   const valid = safe.filter(([path]) => isValid(path));
-  if (valid.length < safe.length) problems.add('some files have invalid names');
+  const leaveOut = (path: string, why: string): void => {
+    if (MAY_BE_WORK.test(path)) problems.add(`${shownPath(path)} ${why}`);
+  };
+  for (const [path] of safe) if (!isValid(path)) leaveOut(path, 'has an invalid name');
   const folders = new Set(
     valid.flatMap(([path]) =>
       [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index).toLowerCase()),
@@ -137,7 +169,7 @@ function writableFiles(files: readonly File[], problems: Set<string>): Map<strin
   for (const [path, same] of groupBy(valid, ([name]) => name)) {
     const [[, bytes]] = same;
     if (folders.has(path.toLowerCase()) || same.some(([, other]) => Buffer.compare(bytes, other) !== 0))
-      problems.add('several files have the same name');
+      leaveOut(path, 'has the name of another file or folder');
     else kept.set(path, bytes);
   }
   return kept;

@@ -11,6 +11,10 @@ export interface Found extends Pick<UploadNote, 'key' | 'uploader' | 'problem'> 
   readonly files: readonly { readonly path: string; readonly hash: string }[];
   readonly packedHashes: readonly string[];
   readonly given: readonly string[];
+  /** Whether the rows with these times surely belong to this lab. */
+  readonly namesLab: boolean;
+  /** Whether Canvas says that it isn't late. */
+  readonly isPunctual: boolean;
   /** Of the files that aren't starter code. */
   readonly ownPaths: readonly string[];
   readonly isStarterCode: boolean;

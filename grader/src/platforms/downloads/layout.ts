@@ -26,13 +26,6 @@ const CANVAS =
 /** A name can end with a number, and a student's file can start with one. So `group_1_11_22_a.ts` has a second reading. */
 const CANVAS_NUMBERED =
   /^(?<name>(?:(?!_LATE_|_\d+_).)*_\d+)_(?<id>\d+)_(?:(?<fileId>\d+)_(?<file>.+)|(?:text|link)\.html)$/is;
-/** Dates that look like the ids of Canvas, as in `ada_2026_11_16.zip`. An id has no leading zero. */
-const DATES = [
-  /^(\d+_)?20\d\d_\d\d?_\d\d?(?!\d)/,
-  /^\d\d?_\d\d?_20\d\d(?!\d)/,
-  /^20\d{6}_\d{4,6}_/,
-  /^(\d+_)?0\d_/,
-];
 /** `Ann Alder_1234_assignsubmission_file/replica.ts`. Older versions have `_/`, and without folders there is `_`. */
 const MOODLE = /^(?<name>.*?)(?:_(?<id>\d+))?_assignsubmission_[a-z]+(?:_?\/|_)(?<file>.+)$/s;
 /** Moodle's names have no underscores, so this is not a student's file in Canvas. */
@@ -44,8 +37,7 @@ type Fit = (author: Pick<Upload, 'name' | 'id'>) => number;
 function parseCanvas(path: string, fit: Fit): Record<string, string> | undefined {
   const [plain, numbered] = [CANVAS, CANVAS_NUMBERED].map((form) => form.exec(path)?.groups);
   const rate = ({ name = '', id = '' }: Record<string, string>): number => fit({ name, id });
-  const best = plain && numbered && rate(numbered) >= rate(plain) ? numbered : plain;
-  return best && DATES.some((date) => date.test(`${best.id}_${best.fileId}_${best.file}`)) ? undefined : best;
+  return plain && numbered && rate(numbered) >= rate(plain) ? numbered : plain;
 }
 
 /** Whether staff have unpacked a student's archive beside it, in a download of Canvas. */

@@ -1,43 +1,31 @@
 /** Reads a plain folder, which has one subfolder or archive for each student or group. Staff made it, so they can fix what is unclear. */
 import { posix } from 'node:path';
-import type { Lab } from '../../course/catalogue.ts';
-import { labName } from '../../course/policy/lab-id.ts';
-import type { Entry } from '../../files/zip.ts';
+import { formatPaths } from '../../files/outputs.ts';
+import type { Archive, Entry } from '../../files/zip.ts';
 import { plainText } from '../../plain-text.ts';
-import { wantedOf } from '../../submissions/overlay.ts';
-import { isOfOtherLab } from '../../submissions/selection.ts';
 import { groupBy } from '../../term/lookup.ts';
 import { UsageError } from '../../usage-error.ts';
-import type { OpenDownload } from './archive.ts';
 import type { Author, Authors } from './authors.ts';
-import type { Found } from './found.ts';
 import type { Layout, Upload } from './layout.ts';
+import { uploadsIn } from './layout.ts';
 
 /** Hidden entries at the top, and the files that macOS and Windows add by themselves. */
 const CLUTTER = /^\.|(^|\/)(\._[^/]*|Thumbs\.db|desktop\.ini)$/i;
 /** Some of these can't be unpacked. Their students then need attention, instead of seeming to have no work. */
-const ARCHIVE = /\.(zipx?|7z|rar|tar(\.\w+)?|t[gbx]z2?)$/i;
+export const ARCHIVE = /\.(zipx?|7z|rar|tar(\.\w+)?|t[gbx]z2?)$/i;
 /** Archives that can't be opened, such as the unfinished download `ada.zip.part`. */
 const BROKEN_ARCHIVE = /\.(zip|7z|rar|tar|t?gz|bundle)(\.|$)/i;
 
 /** An entry with its path in the plain folder, which may be inside other folders. */
 interface Item extends Entry {
   readonly inner: string;
-  readonly isLink: boolean;
 }
 
 /** Undefined if no entry has the name of a student or group. Throws `UsageError` if an entry doesn't belong to exactly one. */
-export function plainLayout(from: string, download: OpenDownload, authors: Authors): Layout | undefined {
+export function plainLayout(from: string, { entries }: Archive, authors: Authors): Layout | undefined {
   const items = unwrapped(
-    [
-      ...download.entries.map((entry) => ({
-        ...entry,
-        inner: entry.path.replace(/^\.\//, ''),
-        isLink: false,
-      })),
-      ...download.links.map((path) => ({ path, inner: path, size: 0, index: -1, isLink: true })),
-    ],
-    (name) => isOwner(name, authors),
+    entries.map((entry) => ({ ...entry, inner: entry.path.replace(/^\.\//, '') })),
+    authors,
   );
   if (items === undefined) return undefined;
   const errors: string[] = [];
@@ -57,14 +45,13 @@ export function plainLayout(from: string, download: OpenDownload, authors: Autho
     else if (doubt !== undefined) errors.push(`${top} ${doubt}`);
     else if (twin) errors.push(`${twin} and ${top} both belong to ${owner}; keep only the one that counts`);
     const files = own
-      .filter(({ isLink }) => !isLink)
       // An archive is unpacked under its name, and renaming it must not make it new work.
       .map((one) => ({
         ...one,
         fileId: '',
         file: one.inner.slice(top.length) || `work${top.slice(name.length)}`,
       }));
-    if (files.length > 0) uploads.push({ platform: 'Folder', name, id: '', isLate: false, files });
+    uploads.push({ platform: 'Folder', name, id: '', isLate: false, files });
   }
   for (const { inner } of items.filter((one) => !mayBeWork(one))) {
     const owner = ownerOfFile(inner, authors);
@@ -81,21 +68,8 @@ export function plainLayout(from: string, download: OpenDownload, authors: Autho
     if (doubt !== undefined) errors.push(`${source}: "${given}" ${doubt}`);
   }
   if (errors.length > 0)
-    throw new UsageError(plainText([`Nothing was collected from ${from}:`, ...errors].join('\n  ')));
-  const others = items.filter((one) => one.isLink || !mayBeWork(one));
-  return { uploads, others: others.map(({ path, isLink }) => (isLink ? `${path} (a link)` : path)) };
-}
-
-/** Whether the files at these paths are the subfolders or archives of several students or groups, and nothing else. */
-export function isSortedByOwner(paths: readonly string[], authors: Authors): boolean {
-  const all = paths.map((path) => ({ path, inner: path, size: 0, index: -1, isLink: false }));
-  const items = unwrapped(all, (name) => isOwner(name, authors)) ?? [];
-  const tops = [...new Set(items.filter(mayBeWork).map(topOf))];
-  return tops.length > 1 && tops.every((top) => isOwner(nameOf(top), authors));
-}
-
-function isOwner(name: string, authors: Authors): boolean {
-  return authors.inFolder(name).unassigned?.reason !== 'unknown';
+    throw new UsageError(`Nothing was collected from ${plainText(from)}:\n${formatPaths(errors)}`);
+  return { uploads, others: items.filter((one) => !mayBeWork(one)).map(({ path }) => path) };
 }
 
 /** Finds the owner of a file such as `bob.pdf`. Removes one extension at a time, because a login can have dots. */
@@ -105,13 +79,13 @@ function ownerOfFile(file: string, authors: Authors): string | undefined {
 }
 
 /** Leaves out the folders around the one whose entries have known names. */
-function unwrapped(all: readonly Item[], isKnown: (name: string) => boolean): Item[] | undefined {
+function unwrapped(all: readonly Item[], authors: Authors): Item[] | undefined {
   const items = all.filter(({ inner }) => !CLUTTER.test(inner));
   const tops = [...new Set(items.filter(mayBeWork).map(topOf))];
-  if (tops.some((top) => isKnown(nameOf(top)))) return items;
+  if (tops.some((top) => authors.inFolder(nameOf(top)).unassigned?.reason !== 'unknown')) return items;
   const [only = ''] = tops;
   if (tops.length > 1 || !only.endsWith('/')) return undefined;
-  return unwrapped(inside(only, items), isKnown);
+  return unwrapped(inside(only, items), authors);
 }
 
 function inside(top: string, items: readonly Item[]): Item[] {
@@ -120,14 +94,19 @@ function inside(top: string, items: readonly Item[]): Item[] {
     .map((one) => ({ ...one, inner: one.inner.slice(top.length) }));
 }
 
-/** An entry of an owner's subfolder that has the name of another owner. */
+/** An entry of an owner's subfolder that has the name of another owner, also in the form of Canvas or Moodle. */
 function otherWorkIn(
   [owner, top]: readonly [string, string],
   items: readonly Item[],
   authors: Authors,
 ): string | undefined {
-  const tops = new Set(inside(top, items).filter(mayBeWork).map(topOf));
-  return [...tops].find((one) => (authors.inFolder(nameOf(one)).work?.owner ?? owner) !== owner);
+  const own = inside(top, items).filter(mayBeWork);
+  const isOther = ({ work }: Author): boolean => (work?.owner ?? owner) !== owner;
+  const { uploads } = uploadsIn(own.map((one) => ({ ...one, path: one.inner })));
+  return (
+    own.map(topOf).find((one) => isOther(authors.inFolder(nameOf(one)))) ??
+    uploads.find((one) => isOther(authors.of(one)))?.files[0]?.path
+  );
 }
 
 /** Staff may keep notes and the table of times beside the submissions. */
@@ -150,26 +129,4 @@ function doubtAbout({ unassigned }: Author): string | undefined {
   return unassigned?.reason === 'ambiguous'
     ? `may mean ${unassigned.candidates.join(' or ')}; use the login of the student, or of a member of the group`
     : undefined;
-}
-
-/** Throws `UsageError` for the folder of another lab. Once stored, its files would be each student's latest work. */
-export function requireFilesOfLab(from: string, lab: Lab, found: readonly Found[]): void {
-  const names = (wantedOf(lab).required ?? []).map((path) => posix.basename(path));
-  const isOfLab = (path: string): boolean =>
-    names.includes(posix.basename(path)) && !isOfOtherLab(path, lab.manifest);
-  const worked = found.filter(({ ownPaths }) => ownPaths.some(isOfLab));
-  const others = found.filter((one) => !worked.includes(one) && !one.isStarterCode && !one.problem);
-  // In the repositories of an earlier lab, a few students may have begun this one.
-  if (worked.length > 0 && worked.length >= others.length) return;
-  const file = `a file of ${labName(lab.manifest.id)} (${names.join(', ')}) that differs from the starter code`;
-  const details =
-    worked.length > 0
-      ? [`If it isn't, remove those without one: ${others.map(({ upload }) => upload.name).join(', ')}`]
-      : found.flatMap(({ upload, problem }) => (problem ? `${upload.name}: ${problem}` : []));
-  const fact = worked.length > 0 ? `Most submissions in ${from} lack` : `No submission in ${from} has`;
-  throw new UsageError(
-    plainText(
-      [`${fact} ${file}. Is it the folder of another lab? Nothing was collected.`, ...details].join('\n  '),
-    ),
-  );
 }

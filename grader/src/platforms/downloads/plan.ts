@@ -5,13 +5,24 @@ import type { SubmissionLine } from '../../term/grading/submissions-file.ts';
 import { isContradicted } from './cases/worksheet-clock.ts';
 import type { Found } from './found.ts';
 import { hasSameBytes, isEarlierReading, knownRow, lastFileId } from './known-upload.ts';
-import { decideTime, NO_TIME } from './times.ts';
+import { decideTime, isBefore, type Sighting, type Time } from './times.ts';
 
 export interface Planned {
   readonly found: Found;
   readonly note: UploadNote;
   /** Its row, with the time that the row will have. Undefined if it has no owner. */
   readonly line: SubmissionLine | undefined;
+  /** It has no time, but a person can say that it was on time. */
+  readonly mayBeOnTime?: boolean | undefined;
+}
+
+/** What staff have said about a download. */
+export interface Said {
+  readonly hash: string;
+  /** When it was made. */
+  readonly at: string | undefined;
+  /** The keys of the uploads that were on time. */
+  readonly vouched: readonly string[];
 }
 
 export function plan(
@@ -19,6 +30,7 @@ export function plan(
   lab: string,
   all: readonly Found[],
   notes: readonly UploadNote[],
+  said: Said,
 ): Planned[] {
   const planned: Planned[] = [];
   const order = ({ uploader, hash, key }: Found): string => `${uploader} ${hash} ${key}`;
@@ -27,11 +39,17 @@ export function plan(
     if (work === undefined) {
       const repository = `uploads/${lab}/_unassigned/${found.key}`;
       const old = notes.find((one) => one.repository === repository);
-      const time = decideTime(book, lab, found.upload, found.author, found.given, old ? [old] : []);
+      const seen = firstSeen(book, said, [old]);
+      const time = decideTime(book, lab, found, {
+        ...seen,
+        hash: said.hash,
+        given: found.given,
+        isVouched: false,
+      });
       const isKept = old !== undefined && found.given.length === 0;
       planned.push({
         found,
-        note: noteOf(lab, found, repository, isKept ? old : time, old, old !== undefined),
+        note: noteOf(lab, found, repository, { ...(isKept ? old : time), ...seen }, old),
         line: undefined,
       });
       continue;
@@ -39,7 +57,7 @@ export function plan(
     const added = planned.flatMap(({ line }) => (line?.owner === work.owner ? [line] : []));
     const rows = new Map([...book.rowsOf(lab, work.owner), ...added].map((row) => [row.repository, row]));
     const known = [...planned.map(({ note }) => note), ...notes];
-    planned.push(planOwned(book, work, found, [...rows.values()], known));
+    planned.push(planOwned(book, work, found, [...rows.values()], known, said));
   }
   return planned;
 }
@@ -50,6 +68,7 @@ function planOwned(
   found: Found,
   rows: readonly SubmissionLine[],
   notes: readonly UploadNote[],
+  said: Said,
 ): Planned {
   const noteFor = (row: SubmissionLine): UploadNote | undefined => notes.find((one) => isNoteOf(one, row));
   const own = rows
@@ -68,22 +87,20 @@ function planOwned(
   // A table that staff keep through the term also has the times of earlier uploads.
   const used = own.flatMap((other) => (isSame(other) ? [] : [other.submittedAt, noteFor(other)?.at]));
   const unused = found.given.filter((at) => !used.includes(at));
+  const withoutOwner = notes.filter((one) => one.key === found.key && one.unassigned !== undefined);
+  // A draft is submitted after it has arrived.
+  const seen = firstSeen(book, said, old?.isDraft ? [] : [old, earlier && noteFor(earlier), ...withoutOwner]);
+  const hadTime = old !== undefined && (old.at !== undefined || old.times.length > 0);
+  const hasLostTime = old?.isTimeAssumed && old.at === old.seenAt && old.at !== seen.seenAt;
   // Canvas calls an upload late or not by today's due date.
-  const isSilent = unused.length === 0 && old?.isLate === found.upload.isLate;
-  const earlierNotes = notes.filter(
-    (one) => one.key === found.key || one === old || (earlier !== undefined && one === noteFor(earlier)),
-  );
-  const decided = isSilent ? old : decideTime(book, lab, found.upload, found.author, unused, earlierNotes);
-  // Work that replaces a late submission is late too, so no one is asked whether it was on time.
-  const followsLateWork =
-    found.upload.platform === 'Folder' &&
-    row === undefined &&
-    decided.isTimeAssumed &&
-    own.some(({ submittedAt = '' }) => Date.parse(submittedAt) > Date.parse(decided.at ?? ''));
-  const ownTime = followsLateWork ? NO_TIME : decided;
+  const isSilent = unused.length === 0 && hadTime && !hasLostTime && old.isLate === found.upload.isLate;
+  const isVouched = said.vouched.includes(found.key);
+  const decided: Time = isSilent
+    ? old
+    : decideTime(book, lab, found, { ...seen, hash: said.hash, given: unused, isVouched });
   const time =
     earlier?.submittedAt === undefined || noteFor(earlier)?.isTimeAssumed
-      ? ownTime
+      ? decided
       : { times: decided.times, at: earlier.submittedAt, isTimeAssumed: false };
   const isProvisional =
     old !== undefined &&
@@ -101,7 +118,8 @@ function planOwned(
     : time;
   return {
     found,
-    note: noteOf(lab, found, repository, kept, old, row !== undefined),
+    note: noteOf(lab, found, repository, { ...kept, ...seen }, old),
+    mayBeOnTime: submittedAt === undefined && decided.mayBeOnTime,
     line: {
       lab,
       owner,
@@ -114,25 +132,28 @@ function planOwned(
   };
 }
 
-const OTHER_ARCHIVE_EXTENSION = /\.(7z|rar|zipx|tar|(?<!\.tar\.)gz|t?bz2?|t?xz|zst)$/i;
+/** The earliest download that had an upload. A new time of that download replaces the old one. */
+function firstSeen({ now }: Book, { hash, at }: Said, notes: readonly (UploadNote | undefined)[]): Sighting {
+  const known = notes.flatMap((note) => {
+    const { seenIn, seenAt, collectedAt } = note ?? {};
+    if (seenIn === undefined || seenAt === undefined || collectedAt === undefined) return [];
+    return { seenIn, seenAt: seenIn === hash && at !== undefined ? collectedAt : seenAt, collectedAt };
+  });
+  const current = { seenIn: hash, seenAt: at ?? now, collectedAt: known[0]?.collectedAt ?? now };
+  return [...known, current].reduce((first, one) => (isBefore(one.seenAt, first.seenAt) ? one : first));
+}
 
 function noteOf(
   lab: string,
   { key, uploader, problem, upload, author }: Found,
   repository: string,
-  { times, at, isTimeAssumed }: Pick<UploadNote, 'times' | 'at' | 'isTimeAssumed'>,
+  { times, at, isTimeAssumed, seenIn, seenAt, collectedAt }: Time & Sighting,
   old: UploadNote | undefined,
-  isKnown: boolean,
 ): UploadNote {
   const { logins, unassigned, rows } = author;
   // Without the worksheet, nothing new is known about a draft.
   const isDraft = rows.length === 0 ? (old?.isDraft ?? false) : rows.some((row) => row.isDraft);
   const lastFile = upload.files.find(({ fileId }) => Number(fileId) === lastFileId(upload));
-  // An archive in an upload that was accepted with it is no new fact, and must not reopen a grade.
-  const packed = upload.files
-    .filter(({ file }) => OTHER_ARCHIVE_EXTENSION.test(file))
-    .map(({ file }) => `${file} can't be unpacked (only .zip and .tar.gz can)`)
-    .filter((text) => !isKnown || old?.problem?.includes(text));
   return {
     lab,
     repository,
@@ -143,14 +164,14 @@ function noteOf(
     times,
     at,
     isTimeAssumed,
+    seenIn,
+    seenAt,
+    collectedAt,
     fileId: lastFileId(upload),
     canvas: lastFile && { userId: upload.id, file: lastFile.file, hasOwnName: author.hasOwnName },
     isLate: upload.isLate,
     isDraft,
-    problem:
-      packed
-        .sort()
-        .concat(problem ?? [])
-        .join('; ') || undefined,
+    // An upload that was accepted is no new fact, and must not reopen a grade.
+    problem: old !== undefined && old.problem === undefined ? undefined : problem,
   };
 }

@@ -21,6 +21,7 @@ export interface SheetRow {
   /** Undefined unless the table is a worksheet with this column. */
   readonly status: string | undefined;
   readonly isDraft: boolean;
+  /** A worksheet belongs to one assignment. */
   readonly namesLab: boolean;
 }
 
@@ -57,7 +58,7 @@ export function readSheet(path: string | undefined, lab: string): readonly Sheet
     time: cell(isWorksheet ? MODIFIED : 'submittedAt').replace(/^-$/, ''),
     status: isWorksheet && has('status') ? cell('status') : undefined,
     isDraft: /^(draft|reopened)/i.test(cell('status')),
-    namesLab: cell('lab') !== '',
+    namesLab: isWorksheet || cell('lab') !== '',
   }));
 }
 

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { decodeSource } from '../../files/decode.ts';
 import { sha256 } from '../../files/hash.ts';
 import { isShared } from '../../files/sharing.ts';
 import { toUtc } from '../../files/times.ts';
@@ -134,7 +135,7 @@ export class Clone {
   }
 
   text(blob: string): string {
-    return this.#git('cat-file', 'blob', blob).toString('utf8');
+    return decodeSource(this.#git('cat-file', 'blob', blob));
   }
 
   /** The commit date. Students can set it to anything. */

@@ -2,7 +2,6 @@
 
 import { basename } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { courseRoot } from 'harness/runtime';
 import { keepStarterCode } from '../../submissions/starter-history.ts';
 import {
   type Book,
@@ -44,7 +43,7 @@ export function storeFound(inspection: Inspection, collection: Collection): void
   const isNew = (search: Search): boolean => !isDeepStrictEqual(search, book.searchesOf(id, search.owner)[0]);
   changeFolder(folder, () => {
     if (isFirst) recordSeen(folder, [{ lab: id, what: 'github' }]);
-    keepStarterCode(courseRoot(), lab, folder);
+    keepStarterCode(lab, folder);
     if (fetched.length > 0) storeLines(book, lines);
     if (fetched.length > 0 || searches.some(isNew)) storeCollected(folder, { searches });
     const stored = readRegradeRequests(folder).filter((one) => one.lab === id);

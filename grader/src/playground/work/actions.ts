@@ -1,7 +1,10 @@
 /** What the buttons of the bar do. Each returns the sentences to show afterward, or throws `UsageError`. */
+
+import { matcherOf } from '../../submissions/file-rules.ts';
+import { labZip } from '../../submissions/lab-zip.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type Change, filesOf, isSameWork } from './changes.ts';
-import { folderZip, labZip } from './downloads.ts';
+import { folderZip } from './downloads.ts';
 import { openFiles } from './open-files.ts';
 import { siteOf, type TabWork } from './tab-work.ts';
 import { prefixOf, readVersions } from './versions.ts';
@@ -19,7 +22,8 @@ export function saveAs(name: string, content: BlobPart): void {
 }
 
 export function download({ exercise, files }: TabWork): string {
-  saveAs(`${exercise.folder}.zip`, labZip(files));
+  const isOwn = matcherOf({ ...exercise, files: exercise.patterns });
+  saveAs(`${exercise.folder}.zip`, labZip(files.filter(({ path }) => isOwn(path))));
   const place = exercise.site.isCourse ? 'your repository' : 'a folder with the labs';
   const target = `${exercise.hasOwnTests ? '' : 'skeletons/'}${exercise.folder}/`;
   return `To go on in ${place}, unpack ${exercise.folder}.zip into its ${target}.`;

@@ -1,14 +1,8 @@
-/** The zip files that a visitor can download: one lab's files, or a folder with all labs. */
+/** The folder with all labs that a visitor can download. */
 import { strToU8, unzipSync, zipSync } from 'fflate';
-import type { SourceFile } from 'harness/runtime';
 import type { Change } from './changes.ts';
 
 const LAB_FOLDER = /^[^/]+\/skeletons\/([^/]+)\//;
-
-/** It has no folder at its top, because Windows and macOS unpack it into a folder with its name. */
-export function labZip(files: readonly SourceFile[]): Uint8Array<ArrayBuffer> {
-  return zipSync(Object.fromEntries(files.map(({ path, text }) => [path, strToU8(text)])));
-}
 
 /** Applies her changes to each lab in `zip`, the site's copy of the folder that `learn` makes. */
 export function folderZip(

@@ -1,6 +1,7 @@
 import { diffArrays } from 'diff';
-import { readSubmission, type SourceFile } from 'harness/runtime';
-import { type Lab, skeletonFolder } from '../../course/catalogue.ts';
+import type { SourceFile } from 'harness/runtime';
+import type { Lab } from '../../course/catalogue.ts';
+import { starterCodeOf } from '../../course/starter-code.ts';
 import { blobIds } from '../../submissions/overlay.ts';
 
 /** Limits the time of a comparison. A file with more changed lines counts as new. */
@@ -21,7 +22,7 @@ export class StarterCode {
   }
 
   static of(lab: Lab): StarterCode {
-    return new StarterCode(readSubmission(skeletonFolder(lab), lab.manifest.files).files);
+    return new StarterCode(starterCodeOf(lab));
   }
 
   /** Returns whether a file with this git id is unchanged starter code, regardless of its path. */

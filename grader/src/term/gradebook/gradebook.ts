@@ -20,6 +20,7 @@ export { hasOpenGroupChange } from './cases/people/groups.ts';
 export { knowsDeadline } from './cases/people/sections.ts';
 export { type Rule, setPlatformRules } from './cases/platform-rules.ts';
 export { enterCopy, enterWork, type Remedy } from './cases/remedy.ts';
+export { versionRemedies } from './cases/results/results.ts';
 export { anchorOf, unseenViolations } from './cases/results/safety.ts';
 export { type Outcome, outcomeOf } from './cases/term/outcome.ts';
 export {
@@ -219,6 +220,7 @@ export { SYNTHETIC_MARKER } from './folder/term-record.ts';
 export { watchInputs } from './folder/version.ts';
 // Derive: scores, and until when they can change.
 export { awaitedBy } from './grades/age/awaited.ts';
+export { downloadsOf, leftOutAt, neededAfter, noteOfRow, waitsForDownload } from './grades/age/downloads.ts';
 export { earlyQuestion, earlyUntil, waitsForOwnDays, waitText, withoutWait } from './grades/age/early.ts';
 export {
   checkpointsOf,
@@ -229,8 +231,9 @@ export {
   ownFreeUntil,
   runningUntil,
   usualDeadlineOf,
+  whyImpossible,
 } from './grades/age/moments.ts';
-export { platformsIn } from './grades/age/platforms.ts';
+export { platformsIn, platformsOf } from './grades/age/platforms.ts';
 export { checksHere, wereReplaced, whyOutdated } from './grades/age/results.ts';
 export { formatChange, type RuleChange, settingName } from './grades/age/rule-changes.ts';
 export {
@@ -245,7 +248,6 @@ export {
 export {
   hasRepository,
   isComplete,
-  isUnconfirmed,
   isUnderway,
   knowsItsAge,
   lastAccepted,

@@ -8,6 +8,7 @@ import { sha256 } from '../../files/hash.ts';
 import { score } from '../../judging/points/score.ts';
 import type { ReportedOutcome } from '../../judging/result/judging-records.ts';
 import { Result } from '../../judging/result/schema.ts';
+import { copyFlags } from '../../submissions/our-solutions.ts';
 import type { Overlay } from '../../submissions/overlay.ts';
 import { UnreadableSubmission } from '../../submissions/selection.ts';
 import type { JudgeReport } from './judge-in-sandbox.ts';
@@ -62,6 +63,7 @@ export function officialResult(
       files: isReadable ? overlay.files.map(({ path, text }) => ({ path, sha256: sha256(text) })) : [],
       outside: isReadable ? [...overlay.outside] : [],
       flags: isReadable ? [...overlay.flags] : [],
+      ...(overlay.versions.length > 0 && { versions: [...overlay.versions] }),
     },
     seed: lab.manifest.seed,
     unofficial: [
@@ -77,6 +79,7 @@ export function officialResult(
     flags: [
       ...scored.flags,
       ...(isReadable ? overlay.flags : []),
+      ...(isReadable ? copyFlags(lab, overlay.codeHash) : []),
       ...floodFlags(scored.checks),
       ...(report?.cut === undefined ? [] : [report.cut]),
     ],

@@ -13,7 +13,7 @@ export interface Submission {
   readonly name: string;
   /** The logins of its authors. Submissions with a common author are not compared. Empty for earlier years. */
   readonly people: readonly string[];
-  /** Submissions of earlier years are only compared with those of this year. */
+  /** Submissions of earlier years, and the course's solutions, are only compared with those of this year. */
   readonly earlier: boolean;
   readonly files: readonly SourceFile[];
 }

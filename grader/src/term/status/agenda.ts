@@ -80,12 +80,10 @@ export class Agenda {
   }
 
   /** What is left for this run once there are grades. */
-  stepsIn(term: Term, downloadedAt?: number): Step[] {
+  stepsIn(term: Term): Step[] {
     const facts = factsOf(term);
     return facts.labs.flatMap((lab) => {
-      const given: Given = this.#named.includes(lab.lab)
-        ? { isNamed: true, early: this.#early, downloadedAt }
-        : {};
+      const given: Given = this.#named.includes(lab.lab) ? { isNamed: true, early: this.#early } : {};
       // If the free slip days ended during this run, it hasn't collected their last pushes.
       const canRelease = given.early || !isEarlyIn({ now: this.#begun }, lab);
       return labSteps(facts, lab, given)

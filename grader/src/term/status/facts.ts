@@ -25,7 +25,7 @@ import {
   type LabEntry,
   labsOf,
   lastDueAt,
-  platformsIn,
+  platformsOf,
   type RuleChange,
   readUploads,
   type Source,
@@ -153,7 +153,7 @@ function termFacts(term: Term): TermFacts {
     isArchive: isArchive(folder),
     usesGitHub:
       existsSync(join(folder, 'github.json')) || labs.some(({ sources }) => sources.includes('github')),
-    usesFolders: platformsIn(folder).every((one) => one === 'GitHub'),
+    usesFolders: platformsOf(course, folder).every((one) => one !== 'Canvas' && one !== 'Moodle'),
     hasEarlyVerdict: course.earlyVerdict === true,
     hasWarnings: book.warnings().length > 0,
     gapCount:

@@ -1,6 +1,6 @@
 /** The steps that one lab still needs. */
 
-import { earlyUntil, isUnconfirmed, type Unseen } from '../gradebook/gradebook.ts';
+import { earlyUntil, type Unseen } from '../gradebook/gradebook.ts';
 import type { EntryFacts, LabFacts, TermFacts } from './facts.ts';
 import { endOfDay } from './next-step.ts';
 import type { Step, Task } from './step.ts';
@@ -14,26 +14,23 @@ export interface Given {
   readonly isNamed?: boolean;
   /** The lab is released without waiting. */
   readonly early?: boolean | undefined;
-  /** The date of the download's file. */
-  readonly downloadedAt?: number | undefined;
 }
 
 /** The most urgent first. */
 export function labSteps(
   term: TermFacts,
   lab: LabFacts,
-  { isNamed = false, early = false, downloadedAt }: Given = {},
+  { isNamed = false, early = false }: Given = {},
 ): Step[] {
   const behind = behindIn(term, lab);
   const toUpdate = lab.dueAt < term.now ? [...toFetch(term, lab, behind), ...toGrade(term, lab)] : [];
   if (lab.waitsForRules) return toUpdate.sort(byUrgency);
-  // A release now would tell students about work that is known to be out of date.
   const lacking = behind.filter(
     (one) => one.awaited.source !== 'github' && !one.isReleased && !one.isHeldBack,
   );
   const lacksWork = lacking.length > 0;
   const isEarly = isEarlyIn(term, lab);
-  const canRelease = early || !(isEarly || lacking.some((one) => !isRenewed(term, lab, one, downloadedAt)));
+  const canRelease = early || !(isEarly || lacking.some((one) => one.awaited.source === undefined));
   const canPagesWait = !lab.knowsPages || (lacksWork && !lab.isReleased);
   const pages = stepsFor('publish', lab, (one) => isNamed || one.isUnpublished);
   return [
@@ -67,23 +64,19 @@ export function waitingIn({ entries }: LabFacts): Waiting[] {
   return entries.filter((one): one is Waiting => one.awaited !== undefined);
 }
 
+/** Another download would leave a student out again, so it is no use to ask for one. */
+export function lookedAt({ seenAt, leftOutAt }: Unseen): number {
+  return Math.max(seenAt, leftOutAt);
+}
+
 /** The students whose work was last collected before a moment that matters, and that has passed. */
 function behindIn(term: TermFacts, lab: LabFacts): Waiting[] {
   const yesterday = endOfDay(term.now, term.timeZone, -1);
   return waitingIn(lab).filter((one) => {
     const isDaily = one.awaited.source === 'github' && isWatched(term, one);
     const moments = [...checkpointsOf(term, one), ...(isDaily ? [yesterday] : [])];
-    return moments.some((at) => one.awaited.seenAt <= at && at < term.now);
+    return moments.some((at) => lookedAt(one.awaited) <= at && at < term.now);
   });
-}
-
-/** A download without a new upload isn't recorded as newer. If its file is recent, it is still enough for a release to those whom the last one showed. */
-function isRenewed(term: TermFacts, lab: LabFacts, one: Waiting, downloadedAt = 0): boolean {
-  const { seenAt } = one.awaited;
-  return (
-    waitingIn(lab).every(({ awaited }) => awaited.source === 'github' || awaited.seenAt <= seenAt) &&
-    checkpointsOf(term, one).every((at) => at < downloadedAt || at >= term.now)
-  );
 }
 
 /** The lab isn't due, or its first release waits for the free slip days. */
@@ -166,9 +159,11 @@ function toConnect(term: TermFacts, lab: LabFacts): Step[] {
 }
 
 function toConfirm(lab: LabFacts): Step[] {
-  const who = waitingIn(lab).filter(({ awaited }) => isUnconfirmed(awaited));
-  const closesAt = Math.max(...who.map(({ awaited }) => awaited.until));
-  return who.length === 0 ? [] : [{ ...stepOf('confirm-download', lab.lab, who), closesAt }];
+  return stepsFor(
+    'confirm-download',
+    lab,
+    ({ awaited }) => awaited !== undefined && awaited.leftOutAt > awaited.until,
+  );
 }
 
 function toWaitFor(term: TermFacts, lab: LabFacts): Step[] {

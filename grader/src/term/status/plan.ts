@@ -18,6 +18,7 @@ import {
   isWatched,
   labSteps,
   lacksRepositories,
+  lookedAt,
   stepsFor,
 } from './lab-plan.ts';
 import { endOfDay } from './next-step.ts';
@@ -147,7 +148,8 @@ function toDownloadAgain(term: TermFacts): Step[] {
       stepsFor(
         'download',
         lab,
-        ({ awaited, dueAt }) => awaited?.source === 'download' && awaited.seenAt <= dueAt && dueAt < term.now,
+        ({ awaited, dueAt }) =>
+          awaited?.source === 'download' && lookedAt(awaited) <= dueAt && dueAt < term.now,
       ),
     );
 }

@@ -4,7 +4,7 @@ import { isSource, type Seen, type Term, type Unseen, wayBackToTerm } from '../g
 import { groupBy } from '../lookup.ts';
 import type { LabFacts, TermFacts } from './facts.ts';
 import { factsOf } from './facts.ts';
-import { isEarlyIn, isRepairing, lacksRepositories, waitingIn } from './lab-plan.ts';
+import { isEarlyIn, isRepairing, lacksRepositories, lookedAt, waitingIn } from './lab-plan.ts';
 import type { NextStep } from './next-step.ts';
 import { formatMoment, labNames } from './next-step.ts';
 import type { Plan } from './plan.ts';
@@ -106,8 +106,9 @@ export function whyAwaited(
   const format = (at: number): string => formatMoment(at, timeZone);
   const until = Math.min(...waiting.map(({ awaited }) => awaited.until));
   if (now <= until) return `work is accepted until ${format(until)}`;
-  const seenAt = Math.min(...waiting.map(({ awaited }) => awaited.seenAt));
-  if (seenAt > until) return 'the last download is not confirmed';
+  const seenAt = Math.min(...waiting.map(({ awaited }) => lookedAt(awaited)));
+  if (seenAt > until)
+    return 'no one has said whether more work came from those whom the last download leaves out';
   return `work was accepted until ${format(until)}, and ${seenAt === 0 ? 'no collection is recorded since' : `was last collected on ${format(seenAt)}`}`;
 }
 

@@ -7,7 +7,7 @@ import { formatChange } from '../gradebook/gradebook.ts';
 import type { LabFacts, TermFacts } from './facts.ts';
 import { lacksRepositories } from './lab-plan.ts';
 import type { NextStep } from './next-step.ts';
-import { endOfDay, formatAfter, formatDay, labNames, someNames } from './next-step.ts';
+import { formatAfter, formatDay, labNames, someNames } from './next-step.ts';
 import type { Job, Step, Task } from './step.ts';
 import { isSearch, kindOf, labsIn, loginsIn } from './step.ts';
 
@@ -81,16 +81,10 @@ export function taskText(term: TermFacts, job: Job): string {
     case 'find-work':
       return 'collect the work, or say that none will come';
     case 'download':
-      return term.usesFolders ? 'add new work to the folder, and collect it' : 'get a new download';
     case 'download-last':
-      return term.usesFolders
-        ? 'collect the folder again, and confirm that it has all work'
-        : 'get a new download, and confirm it';
-    case 'confirm-download': {
-      if (term.usesFolders) return 'confirm that the folder has all work';
-      const orLater = closesAt === endOfDay(closesAt, timeZone) ? ' or later' : '';
-      return `confirm a download made ${formatAfter(closesAt, timeZone)}${orLater}`;
-    }
+      return term.usesFolders ? 'add new work to the folder, and collect it' : 'get a new download';
+    case 'confirm-download':
+      return `say whether more work has come from ${someNames(owners)}`;
     case 'form-groups':
       return `list the groups of ${labNames(labs)} in groups.csv, and then hand it out`;
     case 'hand-out':

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { generateSkeleton } from '../../../src/authoring/lab/generate-skeleton.ts';
 import { outdatedSkeletons } from '../../../src/authoring/lab/skeletons.ts';
+import { generateSkeleton } from '../../../src/course/builder/generate-skeleton.ts';
 import { OTHER_STARTER_CODE } from '../../generate/advice.ts';
 import { leaks } from './leaks.ts';
 

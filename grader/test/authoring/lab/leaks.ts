@@ -1,5 +1,5 @@
 import { ts } from 'ts-morph';
-import { solutionParts } from '../../../src/authoring/lab/generate-skeleton.ts';
+import { solutionParts } from '../../../src/course/builder/generate-skeleton.ts';
 
 /** This many equal tokens in a row are not a coincidence. */
 const SEQUENCE_LENGTH = 10;

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { untick } from '../../../src/authoring/lab/untick.ts';
+import { untick } from '../../../src/course/builder/untick.ts';
 
 it('untick clears ticked boxes and changes nothing else', () => {
   const sheet = '# Q\n\n- [x] one\n  - [X] two\n* [ ] three\n\n`- [x]` in a text, and arr[x]\n';

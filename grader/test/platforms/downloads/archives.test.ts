@@ -28,7 +28,7 @@ it.each(['alderada_11_1_my.zip', 'Ada Alder_7_assignsubmission_file/my.zip'])(
 it.each([
   ['lab.7z', { 'alderada_11_1_lab.7z': '7z' }],
   ['my.zip', { 'alderada_11_1_my.zip': 'damaged' }],
-  ['my/inner.zip', { 'alderada_11_1_my.zip': zip({ 'inner.zip': zip({ 'a.ts': '80' }) }) }],
+  ['my/inner.7z', { 'alderada_11_1_my.zip': zip({ 'a.ts': '10', 'inner.7z': '7z' }) }],
   ['rest.rar', { 'alderada_11_1_a.ts': '10', 'alderada_11_2_rest.rar': 'Rar!' }],
 ])('names %s, and counts an unpacked copy instead', async (name, files) => {
   const term = new DownloadTerm('', { 'copy/a.ts': '80' });
@@ -54,7 +54,7 @@ it('finds no new problem in an upload that an earlier version accepted with its 
   const files = { 'alderada_11_1_a.ts': '80', 'alderada_11_2_logs.gz': 'logs' };
   await term.collect(files);
   await term.collect(files);
-  expect(term.outcome()[0]).toBe('incomplete-upload');
+  expect(term.outcome()[0]).toBe('overlooked-work');
   term.write('uploads.json', term.read('uploads.json').replace(/,\s*"problem": ?"[^"]*"/, ''));
   await term.collect(files);
   expect(term.outcome()[0]).toBe(80);

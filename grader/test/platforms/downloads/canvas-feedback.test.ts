@@ -11,7 +11,7 @@ const filesOf = ({ folder }: DownloadTerm, name = 'canvas') =>
 
 it('addresses the latest file of each student, and names the students without one', async () => {
   const term = new DownloadTerm();
-  await term.collect({ 'alderada_11_1_a.ts': '70' });
+  await term.collect({ 'alderada_11_1_a.ts': '70' }, undefined, { downloaded: '2020-02-05 12:00' });
   await term.collect({
     'alderada_11_5_a.ts': '80',
     'birchbo_22_2_my.zip': zip({ 'a.ts': '75' }),

@@ -1,10 +1,12 @@
 /** What a download doesn't show is asked: whom it leaves out, who uploaded a file, and when work came after the end. */
 import { afterEach, expect, it, vi } from 'vitest';
+import { folderWith } from '../../gradebook/folders.ts';
 import { DownloadTerm, ROSTER, worksheet, worksheetOfGroup } from '../download-term.ts';
 
 afterEach(() => vi.useRealTimers());
 
-const HELD = 'missing-upload';
+const HELD = 'no-upload';
+const UNASKED = { isWhole: false };
 const ADA = { 'Ada Alder_1_assignsubmission_file/a.ts': '80' };
 const BO = { 'Bo Birch_2_assignsubmission_file/a.ts': '70' };
 const [ADAS_ROW, BOS_ROW, CYS_ROW] = [
@@ -14,44 +16,92 @@ const [ADAS_ROW, BOS_ROW, CYS_ROW] = [
 ];
 const IN_CANVAS = { 'alderada_11_1_a.ts': '80' };
 const BOTH_IN_CANVAS = { ...IN_CANVAS, 'birchbo_22_2_a.ts': '70' };
-const TWO_SECTIONS = { 'roster.csv': ROSTER.replace(/A(?=,22|,33)/g, 'B') };
 const AFTER_LAST_DAY = '2020-09-01T12:00';
 
 const complete = (term, ...more) => term.run('complete', '--lab', '3', '--by', 'ta', ...more);
-const completed = (term) =>
-  term
-    .book()
-    .confirmations.flatMap(({ login, anomaly }) => (anomaly.startsWith('no-more-work') ? login : []));
+const released = async (term, ...more) => {
+  await term.run('release', '--lab', '3', '--by', 'ta', ...more);
+  return Object.keys(term.book().releases.at(-1)?.scores ?? {});
+};
 
 it.each([
-  ["one group's worksheet", ADA, worksheetOfGroup(ADAS_ROW), 'select all participants'],
-  ['no worksheet', ADA, 'login,submittedAt\nada,2020-02-06 20:00\n', 'add it with --times'],
-])(
-  'holds back those whom Moodle leaves out with %s, until a whole download',
-  async (_, files, times, advice) => {
-    const term = new DownloadTerm();
-    const { exitCode, stdout } = await term.collect(files, times);
-    expect([exitCode, term.outcome()]).toEqual([1, [80, HELD, HELD]]);
-    expect(stdout).toMatch(new RegExp(`doesn't cover bo, cy: .*${advice}`));
-    await term.collect({ ...ADA, ...BO }, worksheet(ADAS_ROW, BOS_ROW));
-    expect(term.outcome()).toEqual([80, 70, undefined]);
-  },
-);
+  ["one group's worksheet", ADA, worksheetOfGroup(ADAS_ROW)],
+  ['Moodle without a worksheet', ADA, 'login,submittedAt\nada,2020-02-06 20:00\n'],
+  ['Canvas', IN_CANVAS, undefined],
+  ['a plain folder', { 'ada/a.ts': '80' }, 'login,submittedAt\nada,2020-02-06 20:00\n'],
+])('names those whom %s leaves out, and releases the others', async (_, files, times) => {
+  const term = new DownloadTerm();
+  const { exitCode, stdout } = await term.collect(files, times, UNASKED);
+  expect([exitCode, term.outcome()]).toEqual([1, [80, HELD, HELD]]);
+  expect(stdout).toMatch(/no work from bo, cy in it\.\n.*--yes doesn't answer/);
+  expect([await released(term), await released(term, '--early')]).toEqual([['ada'], ['ada']]);
+  await term.run('confirm', '--student', 'bo', '--lab', '3', '--reason', 'asked him', '--by', 'ta');
+  expect(await released(term)).toEqual(['ada', 'bo']);
+  await complete(term);
+  expect(await released(term)).toEqual(['ada', 'bo', 'cy']);
+});
 
-it.each([
-  ['a section without uploads', TWO_SECTIONS, IN_CANVAS, undefined],
-  ['a time without an upload', {}, IN_CANVAS, 'login,submittedAt\nbo,2020-02-06 20:00\n'],
-  ["only groups' names", {}, { 'team_11_1_a.ts': '80' }, undefined],
-])(
-  'holds back those whom Canvas leaves out with %s, until a whole download',
-  async (_, tables, files, times) => {
-    const term = new DownloadTerm('', tables);
-    await term.collect(files, times);
-    expect(term.outcome()).toEqual([80, HELD, HELD]);
-    await term.collect(BOTH_IN_CANVAS);
-    expect(term.outcome()).toEqual([80, 70, undefined]);
-  },
-);
+it('asks again who has no work when a later download closes the lab', async () => {
+  const term = new DownloadTerm().at('2020-02-12T12:00');
+  const download = { from: folderWith(IN_CANVAS), downloaded: 'now' };
+  expect(await term.answering(download, () => true)).toEqual(['Is it right that they submitted nothing?']);
+  expect(await term.answering(download, () => true)).toEqual([]);
+  expect(await released(term)).toEqual(['ada', 'bo', 'cy']);
+  await term.at(AFTER_LAST_DAY).answering(download, () => false);
+  const finals = () => ['ada', 'bo'].map((login) => term.lab(login).isFinal);
+  expect(finals()).toEqual([true, false]);
+  await term.answering(download, () => true);
+  expect(finals()).toEqual([true, true]);
+});
+
+it('takes the word that a student has no work only for the download that it was about', async () => {
+  const term = new DownloadTerm().at('2020-02-10T12:00');
+  await term.collect(IN_CANVAS, undefined, UNASKED);
+  await term.run('confirm', '--student', 'bo', '--lab', '3', '--reason', 'asked him', '--by', 'ta');
+  term.write('extensions.csv', 'lab,login,until,reason\nlab3,bo,2020-02-14 12:00,ill\n');
+  expect(await released(term.at('2020-02-20T12:00'))).toEqual(['ada']);
+});
+
+it("doesn't let `complete` make a download newer", async () => {
+  const term = new DownloadTerm();
+  await term.collect(IN_CANVAS, undefined, { downloaded: '2020-02-07 09:00', isWhole: false });
+  await complete(term);
+  expect(await released(term)).toEqual(['bo', 'cy']);
+});
+
+it('asks about work that was on time only by a wrong time of its folder', async () => {
+  const term = new DownloadTerm();
+  for (const [downloaded, outcome] of [
+    ['2020-02-02 09:00', 80],
+    ['2020-02-20 09:00', 'no-time'],
+  ]) {
+    await term.collect({ 'ada/a.ts': '80' }, undefined, { downloaded });
+    expect(term.outcome()[0]).toBe(outcome);
+  }
+});
+
+it('finds a problem in a later upload that has the same graded files', async () => {
+  const term = new DownloadTerm();
+  await term.at('2020-02-05T12:00').collect(IN_CANVAS);
+  await term.at('2020-02-10T12:00').collect({ 'alderada_11_2_a.ts': '80', 'alderada_11_3_fix.rar': 'Rar!' });
+  expect(term.outcome()[0]).toBe('overlooked-work');
+});
+
+it("refuses another lab's worksheet", async () => {
+  const term = new DownloadTerm();
+  await term.collect(ADA, worksheet(ADAS_ROW));
+  const input = folderWith({ 'in/ada/a.ts': '90', 'sheet.csv': worksheet(ADAS_ROW) });
+  const { stderr } = await term.run(
+    'collect',
+    '--lab',
+    '4',
+    '--from',
+    `${input}/in`,
+    '--times',
+    `${input}/sheet.csv`,
+  );
+  expect(stderr).toContain('Download the worksheet of Lab 4');
+});
 
 it('holds back a student who joins the roster after the download', async () => {
   const term = new DownloadTerm('', { 'roster.csv': ROSTER.replace(/^Cy.*\n/m, '') });
@@ -61,39 +111,89 @@ it('holds back a student who joins the roster after the download', async () => {
 
 it("adds up the assistants' downloads of their own groups", async () => {
   const term = new DownloadTerm().at(AFTER_LAST_DAY);
-  await term.collect(ADA, worksheetOfGroup(ADAS_ROW, CYS_ROW));
-  await term.collect(BO, worksheetOfGroup(BOS_ROW));
+  await term.collect(ADA, worksheetOfGroup(ADAS_ROW, CYS_ROW), UNASKED);
+  await term.collect(BO, worksheetOfGroup(BOS_ROW), UNASKED);
   expect(term.outcome()).toEqual([80, 70, undefined]);
-  expect([(await complete(term)).exitCode, completed(term)]).toEqual([0, ['ada', 'bo', 'cy']]);
+  expect(['ada', 'bo', 'cy'].map((login) => term.lab(login).isFinal)).toEqual([true, true, true]);
+});
+
+it("asks whether another section's work was on time, if an earlier download left it out", async () => {
+  const term = new DownloadTerm();
+  await term.collect(IN_CANVAS, undefined, UNASKED);
+  const second = { from: folderWith({ 'birchbo_22_2_a.ts': '70' }), downloaded: 'now' };
+  await term.at('2020-03-02T12:00').answering(second, () => false);
+  expect(term.outcome()[1]).toBe('no-time');
+  await term.answering(second, (question) => /on time/.test(question));
+  expect([term.outcome(), term.lab('bo').assessment.daysLate]).toEqual([[80, 70, HELD], 0]);
 });
 
 it("doesn't release from a download that is older than the slip days, if the later one is partial", async () => {
   const term = new DownloadTerm().at('2020-02-07T08:00');
-  await term.collect(BOTH_IN_CANVAS);
-  await term.at('2020-03-01T12:00').collect(IN_CANVAS);
+  await term.collect({ ...BOTH_IN_CANVAS, 'birchbo_22_2_a.ts': '100' });
+  await term.at('2020-03-01T12:00').collect(IN_CANVAS, undefined, UNASKED);
   expect(term.outcome()).toEqual([80, HELD, HELD]);
 });
 
-it.each([
-  ['Canvas', [BOTH_IN_CANVAS], [IN_CANVAS]],
-  ['Moodle', [{ ...ADA, ...BO }, worksheet(ADAS_ROW, BOS_ROW)], [ADA, worksheetOfGroup(ADAS_ROW)]],
-])('completes only those whom the last download of %s covers', async (_, whole, part) => {
+it('releases only from a download that staff say is from after the slip days, and takes their last word', async () => {
   const term = new DownloadTerm();
-  await term.at('2020-02-12T12:00').collect(...whole);
-  await term.at(AFTER_LAST_DAY).collect(...part);
-  const { exitCode, stdout } = await complete(term);
-  expect([exitCode, completed(term)]).toEqual([1, ['ada']]);
-  expect(stdout).toContain('is not final for bo, cy');
-  await complete(term, '--student', 'cy');
-  expect(completed(term)).toEqual(['ada', 'cy']);
-  await term.collect(...whole);
-  expect([(await complete(term)).exitCode, completed(term).sort()]).toEqual([0, ['ada', 'bo', 'cy']]);
+  const collect = (downloaded) => term.collect(BOTH_IN_CANVAS, undefined, { downloaded, isWhole: false });
+  const { exitCode, stdout } = await collect('');
+  expect([exitCode, term.outcome().slice(0, 2), await released(term)]).toEqual([1, [80, 70], []]);
+  expect(stdout).toContain('--downloaded now');
+  for (const time of ['now', '2020-02-08 23:00']) await collect(time);
+  expect(await released(term)).toEqual([]);
+  const from = folderWith(BOTH_IN_CANVAS);
+  expect((await term.answering({ from }, () => false, '2020-02-09 00:30'))[0]).toMatch(/^When was/);
+  await collect('');
+  expect(await released(term)).toEqual(['ada', 'bo']);
 });
 
-it('asks for the time of each new or changed upload after the lab was complete', async () => {
+it('releases no new work from a download without a time, unless staff give --early', async () => {
+  const term = new DownloadTerm().at('2020-02-10T12:00');
+  await term.collect(BOTH_IN_CANVAS);
+  await released(term);
+  const later = { ...IN_CANVAS, 'birchbo_LATE_22_3_a.ts': '100' };
+  await term
+    .at('2020-02-12T12:00')
+    .collect(later, 'login,submittedAt\nbo,2020-02-11 10:00\n', { downloaded: '', isWhole: false });
+  expect(await released(term)).not.toContain('bo');
+  expect(await released(term, '--early')).toContain('bo');
+});
+
+it.each([
+  ['2020-03-02 12:00', 'is in the future'],
+  ['2019-02-07 12:00', 'half a year before'],
+  ['2020-02-07', 'has no time of day'],
+])('refuses %s, in a table and for the download', async (time, cause) => {
+  const term = new DownloadTerm();
+  const before = term.files();
+  for (const args of [[`login,submittedAt\nada,${time}\n`], [undefined, { downloaded: time }]]) {
+    const { exitCode, stderr } = await term.collect(IN_CANVAS, ...args);
+    expect([exitCode, stderr, term.files()]).toEqual([2, expect.stringContaining(cause), before]);
+  }
+});
+
+it.each([
+  ['after its download', 'lab,login,submittedAt\n3,ada,2020-02-20 10:00\n', '2020-02-15 12:00', 'no-time'],
+  ['that may be for another lab', 'login,submittedAt\nada,2020-02-20 10:00\n', 'now', 'no-time'],
+  ['for this lab', 'lab,login,submittedAt\n3,ada,2020-02-08 10:00\n', 'now', 80],
+])('weighs a late time %s against Canvas', async (_, times, downloaded, outcome) => {
+  const term = new DownloadTerm();
+  await term.collect(IN_CANVAS, times, { downloaded });
+  expect(term.outcome()[0]).toBe(outcome);
+});
+
+it("refuses Canvas's download of another lab", async () => {
   const term = new DownloadTerm();
   await term.collect(BOTH_IN_CANVAS);
-  await complete(term);
+  const { exitCode, stderr } = await term.run('collect', '--lab', '4', '--from', folderWith(BOTH_IN_CANVAS));
+  expect([exitCode, stderr]).toEqual([2, expect.stringContaining('were collected for Lab 3')]);
+});
+
+it('asks for the time of each upload that a download after its deadline lacked', async () => {
+  const term = new DownloadTerm();
+  await term.collect(BOTH_IN_CANVAS);
+  term.at('2020-03-02T12:00');
   const later = { ...IN_CANVAS, 'birchbo_22_3_a.ts': '100', 'cedarcy_33_4_a.ts': '100' };
   for (const _ of ['once', 'again']) {
     await term.collect(later);
@@ -111,7 +211,7 @@ it.each([
   const files = { ...IN_CANVAS, 'nobody_44_2_a.ts': '70' };
   await term.collect(when === 'before' ? files : IN_CANVAS);
   await complete(term);
-  await term.collect(files);
+  await term.at('2020-03-02T12:00').collect(files);
   await term.write('roster.csv', ROSTER.replace(',33', ',44')).collect(files);
   expect(term.outcome()[2]).toBe(outcome);
 });
@@ -137,8 +237,13 @@ it.each([
     'is anonymous',
   ],
   ["an anonymous id that looks like a user's", named('anon_12345_1_a.ts'), undefined, 'is anonymous'],
-  ['a renamed file', { ...IN_CANVAS, 'bo.zip': '' }, undefined, 'who uploaded them: bo.zip'],
-  ['a renamed folder', { ...ADA, 'Bo/a.ts': '70' }, worksheet(ADAS_ROW), 'who uploaded them: Bo/a.ts'],
+  ['a renamed file', { ...IN_CANVAS, 'his.zip': '' }, undefined, 'who uploaded them: his.zip'],
+  [
+    'a renamed folder',
+    { ...ADA, 'Bo/a.ts': '70' },
+    worksheet(ADAS_ROW),
+    'assignsubmission_file/ names no student',
+  ],
 ])('refuses %s, and stores nothing', async (_, files, times, cause) => {
   const term = new DownloadTerm();
   const before = term.files();

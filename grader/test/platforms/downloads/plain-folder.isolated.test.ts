@@ -13,7 +13,7 @@ import { folderWith, writeInto } from '../../gradebook/folders.ts';
 import { oslo } from '../../gradebook/records.ts';
 import { DownloadTerm, ROSTER, zip } from '../download-term.ts';
 
-vi.mock('../../../src/cli/staff/ask.ts', () => ({ askInTerminal: vi.fn() }));
+vi.mock('../../../src/cli/staff/ask.ts', () => ({ askInTerminal: vi.fn(), askLine: vi.fn() }));
 const ask = vi.mocked(askInTerminal);
 beforeEach(() => void ask.mockReset().mockResolvedValue(true));
 afterEach(() => vi.useRealTimers());
@@ -27,7 +27,7 @@ const work = (under: string, points = 80) => ({ [`${under}a.ts`]: `${points}`, [
 const termWith = (groups = '', files = {}) => new DownloadTerm(groups, files).at('2020-02-08T12:00');
 const timesOf = (term: DownloadTerm) =>
   term.book().work.flatMap(({ pushes }) => pushes.map(({ owner, submittedAt }) => [owner, submittedAt]));
-const questions = () => ask.mock.calls.map(([question]) => question);
+const questions = () => ask.mock.calls.flatMap(([question]) => (/on time/.test(question) ? question : []));
 
 async function collect(term: DownloadTerm, from: string | object, times?: string, command = ['collect']) {
   const folder = typeof from === 'string' ? from : folderWith({ ...from });
@@ -63,10 +63,8 @@ it('takes times from --times, and asks once about the other work', async () => {
   const times = 'login,submittedAt\nBo Birch,2020-02-07 08:00\n';
   const { exitCode, stdout } = await collect(term, folder, times);
   expect(exitCode).toBe(0);
-  expect(stdout).toContain('No submission from cy.\nNot part of a submission: notes.txt');
-  expect(ask.mock.calls).toEqual([
-    [expect.stringMatching(/6 February 2020 23:59\. .* new work of ada\.\nWas all of it on time\?$/), null],
-  ]);
+  expect(stdout).toMatch(/6 February 2020 23:59\. .* new work of ada\.\nNot part of a submission: notes.txt/);
+  expect(ask.mock.calls).toEqual([['Was all of it on time?', null]]);
   expect(timesOf(term)).toEqual([
     ['ada', DUE],
     ['bo', oslo('2020-02-07T08:00')],
@@ -77,40 +75,37 @@ it('takes times from --times, and asks once about the other work', async () => {
   await collect(term, folder, times);
   expect(term.files()).toEqual(before);
   await collect(term.at('2020-02-10T12:00'), folder);
-  expect([ask.mock.calls.length, term.read('submissions.csv')]).toEqual([1, before['submissions.csv']]);
+  expect([questions().length, term.read('submissions.csv')]).toEqual([1, before['submissions.csv']]);
 });
 
 it.each([false, undefined])(
-  'stores nothing if the answer is %s, whatever the dates of the files',
+  'gives no time if the answer is %s, whatever the dates of the files',
   async (answer) => {
     ask.mockResolvedValue(answer);
+    const term = termWith();
     const folder = folderWith({ ...work('ada/'), ...work('bo/') });
     for (const path of listFiles(folder)) utimesSync(join(folder, path), new Date(0), new Date(0));
-    expect(await refused(termWith(), folder)).toMatch(/new work of ada, bo\.\n.*--times/);
-    expect(await refused(termWith(), folder, 'login,submittedAt\nada,2020-02-06 08:00\nbo,\n')).toMatch(
-      /of bo\./,
+    const { exitCode, stdout } = await collect(
+      term,
+      folder,
+      'login,submittedAt\nada,2020-02-06 08:00\nbo,\n',
     );
+    expect([exitCode, term.outcome()]).toEqual([1, [80, 'no-time', undefined]]);
+    expect(stdout).toMatch(/new work of bo\.\n.*--times/);
+    ask.mockResolvedValue(true);
+    await collect(term, folder);
+    expect(term.outcome()).toEqual([80, 80, undefined]);
   },
 );
 
-it('does not let --yes answer', async () => {
-  ask.mockResolvedValue(undefined);
-  const term = termWith();
-  const { exitCode, stderr } = await collect(term, work('ada/'), undefined, ['deadline', '--yes']);
-  expect([exitCode, timesOf(term)]).toEqual([2, []]);
-  expect(stderr).toContain("--yes doesn't answer that");
-});
-
-it('asks again about added and changed work, also if --times has the time of an earlier version', async () => {
+it('asks about added work, and needs a row for changed work', async () => {
   const term = termWith();
   const times = 'login,submittedAt\nada,2020-02-06 08:00\n';
   await collect(term, { ...work('ada/'), ...work('bo/') }, times);
   const later = { ...work('ada/', 90), ...work('bo/'), ...work('cy/') };
-  ask.mockResolvedValue(false);
-  expect(await refused(term, later, times)).toContain(
-    'new work of ada, cy.\nFor ada, --times has only the time of other files.',
-  );
-  await collect(term, later, `${times}ada,2020-02-08 08:00\ncy,2020-02-08 09:00\n`);
+  const { stdout } = await collect(term.at('2020-02-08T13:00'), later, times);
+  expect([stdout, term.outcome()]).toEqual([expect.stringContaining('new work of cy.'), ['no-time', 80, 80]]);
+  await collect(term, later, `${times}ada,2020-02-08 08:00\n`);
   expect(questions()).toHaveLength(2);
   expect(term.lab('ada').assessment.counted.submission.at.toString()).toBe(oslo('2020-02-08T08:00'));
 });
@@ -152,7 +147,7 @@ it('never takes a yes for the work of a resit', async () => {
   ];
   expect((await term.at('2020-03-01T12:00').run('resit', ...resit)).exitCode).toBe(0);
   const { stdout } = await collect(term, { ...work('ada/'), ...work('bo/') });
-  expect(stdout).toContain('ada: the folder has no time; add --times');
+  expect(stdout).toContain('ada: this upload has no time; add it with --times');
   expect([questions().length, term.outcome()[0]]).toEqual([1, 'running-attempt no-time']);
 });
 
@@ -194,7 +189,7 @@ it.each([
   [{ ...work('ada/'), 'ada (1).zip.part': '' }, /zip\.part may be a submission/],
   [{ ...work('3/ada/'), ...work('3/bo/') }, /3\/ holds ada\/, which names someone else/],
   [work('Ada Alder/'), /Ada Alder\/ may mean ada or ada2/],
-  [{ 'ada/proposer.ts': '', [`bo/lab4/${FILE}`]: '' }, /has a file of Lab 3 .* another lab/],
+  [{ 'ada/proposer.ts': '', [`bo/lab4/${FILE}`]: '' }, /has a file of Lab 3 .* another lab.*bo \(lab4\//],
 ])('refuses a folder that is unclear, before it asks (%#)', async (files, error) => {
   const term = termWith('', { 'roster.csv': `${ROSTER}Ada Alder,4,ada2,ada2@example.org,A,44\n` });
   expect(await refused(term, files)).toMatch(error);
@@ -220,12 +215,21 @@ it.each(['', 'n/a'])('refuses a time whose lab is "%s", if other times name thei
 });
 
 it.each(['2020_02_08', '8_2_2020_final', '20200208_0800_a', '08_02_20', '3_2020_02_08'])(
-  'does not take the date in a zip named %s for the ids of Canvas',
+  'never takes a zip named after the date %s for punctual',
   async (date) => {
-    const dated = { [`Bo Birch_${date}.zip`]: zip(work('')) };
-    expect(await refused(termWith(), dated)).toContain('Name each subfolder or zip');
-    const download = { ...dated, 'alderada_11_500_a.ts': '80' };
-    expect(await refused(termWith(), download)).toContain("names don't say who uploaded them");
+    ask.mockResolvedValue(undefined);
+    const roster = { 'roster.csv': ROSTER.replace(/,\d\d$/gm, ',') };
+    const dated = (name) => ({ [`${name}_${date}.zip`]: zip(work('')) });
+    for (const [groups, files] of [
+      ['', dated('Bo Birch')],
+      ['', dated('bo/bo_birch')],
+      [GROUPS, dated('teamåsa')],
+    ]) {
+      const term = termWith(groups, roster);
+      await collect(term, files);
+      expect(timesOf(term).map(([, at]) => at)).toEqual([undefined]);
+    }
+    expect(await refused(termWith(), dated('bo'))).toContain('Name each subfolder or zip');
   },
 );
 
@@ -244,28 +248,15 @@ it("refuses the repositories of an earlier lab, which have this lab's starter co
   const files = { ...repository('ada', starter.replaceAll('\n', '\r\n')), ...repository('bo', starter) };
   expect(await refused(termWith(), files)).toMatch(/No submission .* differs from the starter code/);
   const begun = repository('cy', `${starter}// todo`);
-  expect(await refused(termWith(), { ...files, ...begun })).toContain('remove those without one: ada, bo');
+  expect(await refused(termWith(), { ...files, ...begun })).toContain(
+    'ada (lab1/mutex.ts), bo (lab1/mutex.ts)',
+  );
   expect((await collect(termWith(), { ...repository('bo', starter), ...begun })).exitCode).toBe(0);
 });
 
 it("ignores a note with a student's name beside their work", async () => {
   const { stdout } = await collect(termWith(), { ...work('ada/'), 'ada.txt': '' });
   expect(stdout).toContain('Not part of a submission: ada.txt');
-});
-
-it('holds back a section of which the folder has no work', async () => {
-  const term = termWith('', { 'roster.csv': ROSTER.replace('A,33', 'B,33') });
-  const { stdout } = await collect(term, work('ada/'));
-  expect(stdout).toContain("No submission from bo.\nIt doesn't cover cy: it has no work from their section.");
-  expect(term.outcome()).toEqual([80, undefined, 'missing-upload']);
-  await collect(term, { ...work('ada/'), ...work('cy/') });
-  expect(term.outcome()).toEqual([80, undefined, 80]);
-});
-
-it('does not let a group with members in two sections stand for both', async () => {
-  const term = termWith(GROUPS, { 'roster.csv': ROSTER.replace('A,22', 'B,22').replace('A,33', 'B,33') });
-  await collect(term, work('ada/'));
-  expect(term.outcome()).toEqual([80, 80, 'missing-upload']);
 });
 
 const LATE = 'login,submittedAt\nbo,2020-02-08 08:00\n';
@@ -288,9 +279,10 @@ it('lets --times correct a wrong yes after staff have unpacked the work', async 
 
 it('takes earlier files that come back unpacked, and a renamed folder of a lab, for new work', async () => {
   const term = termWith();
-  for (const points of [80, 30]) await collect(term, { 'bo.zip': zip(work('', points)) });
-  await collect(term, work('bo/'));
-  expect([questions().length, term.outcome()[1]]).toEqual([3, 80]);
+  await collect(term.at('2020-02-03T12:00'), { 'bo.zip': zip(work('', 80)) });
+  await collect(term.at('2020-02-04T12:00'), { 'bo.zip': zip(work('', 30)) });
+  await collect(term.at('2020-02-05T12:00'), work('bo/'));
+  expect([timesOf(term).length, term.outcome()[1]]).toEqual([3, 80]);
   await collect(term, work('bo/lab3/'));
   expect(timesOf(term)).toHaveLength(4);
 });
@@ -299,17 +291,10 @@ it.each([LATE, undefined])('never takes a yes for work that replaces late work (
   const term = termWith();
   await collect(term, work('bo/'), LATE);
   const changed = { ...work('bo/'), 'bo/notes.txt': '' };
-  await collect(term, changed, times);
+  await collect(term.at('2020-02-08T13:00'), changed, times);
   expect([questions(), term.outcome()[1]]).toEqual([[], expect.stringContaining('no-time')]);
   await collect(term, changed, `${LATE}bo,2020-02-08 09:00\n`);
   expect([term.outcome()[1], term.lab('bo').assessment.daysLate]).toEqual([80, 2]);
-});
-
-it.each(['bo', 'Bo Birch'])('holds back %s, who has a time but no work in the folder', async (name) => {
-  const term = termWith();
-  const { stdout } = await collect(term, work('ada/'), `login,submittedAt\n${name},2020-02-08 08:00\n`);
-  expect(term.outcome()).toEqual([80, 'missing-upload', 'missing-upload']);
-  expect(stdout).toContain('collect a folder of the whole class');
 });
 
 it('does not take a download of Canvas that version 6 has stored for a plain folder', async () => {
@@ -350,7 +335,8 @@ it('follows no link', async () => {
   symlinkSync(join(folder, 'ada'), join(folder, 'cy'), 'junction');
   expect(await refused(term, folder)).toContain('cy is a link');
   rmSync(join(folder, 'cy'));
-  expect((await collect(term, folder)).stdout).toContain('Not part of a submission: bo/copy (a link)');
+  await collect(term, folder);
+  expect(term.lab('bo').blockers).toMatchObject([{ text: expect.stringContaining('copy is a link') }]);
   expect(Object.keys(term.files('uploads/lab3/bo'))).toHaveLength(2);
 });
 
@@ -377,19 +363,7 @@ it('sees a folder as it is today, so that old files do not delay the release', a
   await collect(term, folder);
   await collect(term.at('2020-02-12T12:00'), folder);
   expect((await term.run('release', '--lab', '3', '--by', 'ta')).exitCode).toBe(0);
-  const seen = term
-    .read('seen.jsonl')
-    .trim()
-    .split('\n')
-    .map((line) => JSON.parse(line));
-  expect(seen).toContainEqual(
-    expect.objectContaining({
-      what: 'download',
-      owner: 'cy',
-      at: oslo('2020-02-12T12:00'),
-      isFileDate: true,
-    }),
-  );
+  expect(Object.keys(term.book().releases[0].scores)).toEqual(['ada', 'bo', 'cy']);
   const { stdout } = await term.run('publish', '--lab', '3');
   expect(stdout).toContain('Send each student the file in their subfolder.');
   expect(stdout).not.toMatch(/Moodle|Canvas/);

@@ -8,8 +8,8 @@ import { withScenarioTypes } from '../../../src/authoring/site/scenario-types.ts
 import { tutorialTask } from '../../../src/authoring/site/tutorial.ts';
 import { ScenarioChecks } from '../../../src/playground/checking/scenario-checks.ts';
 import { LanguageService } from '../../../src/playground/editor/language/service.ts';
-import { labZip } from '../../../src/playground/work/downloads.ts';
 import { openFiles } from '../../../src/playground/work/open-files.ts';
+import { labZip } from '../../../src/submissions/lab-zip.ts';
 import { UsageError } from '../../../src/usage-error.ts';
 
 const { exercise, checks: data } = tutorialTask({

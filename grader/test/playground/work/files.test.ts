@@ -1,7 +1,8 @@
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { folderZip, labZip } from '../../../src/playground/work/downloads.ts';
+import { folderZip } from '../../../src/playground/work/downloads.ts';
 import { openFiles } from '../../../src/playground/work/open-files.ts';
+import { labZip } from '../../../src/submissions/lab-zip.ts';
 import { UsageError } from '../../../src/usage-error.ts';
 
 const listOf = (texts) => Object.entries(texts).map(([path, text]) => ({ path, text }));

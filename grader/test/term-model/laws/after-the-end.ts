@@ -1,4 +1,4 @@
-/** An upload that appears after staff have confirmed the last download changes no score until they give its time. */
+/** An upload that appears after the last download changes no score until they give its time. */
 import { expect } from 'vitest';
 import { played } from './play.ts';
 import type { Reach } from './reach.ts';

@@ -172,8 +172,9 @@ export class Play {
     for (const lab of this.term.labs) {
       if (this.term.platform !== 'github' && this.works.some((one) => one.lab === lab))
         await this.run('collect', ...this.source(lab));
-      // Only staff know that a download is the last one.
-      if (this.term.platform !== 'github') await this.run('complete', '--lab', lab.slice(3), '--by', 'ta');
+      // A lab without any upload has no download.
+      else if (this.term.platform !== 'github')
+        await this.run('complete', '--lab', lab.slice(3), '--by', 'ta');
       await this.deadline(lab);
     }
   }
@@ -189,8 +190,10 @@ export class Play {
     const download = term.platform === 'github' ? undefined : downloadOf(term, lab, all);
     for (const one of download?.works ?? all) this.seen.add(one);
     if (download === undefined) return ['--lab', lab.slice(3), '--org', 'course'];
+    editions.isDownloadWhole = term.mishap !== 'download of one group';
     return [
       ...['--lab', lab.slice(3), '--from', office.write(`../${lab}.zip`, download.zip)],
+      ...['--downloaded', new Date(this.world.now).toISOString().replace('.000', '')],
       ...(download.times ? ['--times', office.write(`../${lab}-times.csv`, download.times)] : []),
     ];
   }

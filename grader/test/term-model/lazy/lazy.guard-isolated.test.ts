@@ -76,7 +76,7 @@ law(
       },
       observer(reach),
     ),
-  ['improvement on a slip day', 'confirmed download'],
+  ['improvement on a slip day', 'final download'],
 );
 
 law(

@@ -1,7 +1,6 @@
 /** Law 8. `Assistant.finish` has checked that the next steps end. */
 import { expect } from 'vitest';
 import type { Reach } from '../laws/reach.ts';
-import { optionIn } from '../laws/screen.ts';
 import { STUDENTS } from '../laws/terms.ts';
 import { DAY, LAST_DAY } from '../world.ts';
 import type { Assistant } from './assistant.ts';
@@ -49,11 +48,9 @@ export function checkNothingIsEarly({ play, term }: Assistant) {
 export function checkNoDecisions({ play, term, taken }: Assistant, reach: Reach) {
   expect(taken, 'decisions in an ordinary term').toEqual([]);
   if (play.works.some(({ day }) => day > 0)) reach('improvement on a slip day');
-  for (const lab of term.labs) {
-    const { length } = play.commands.filter(
-      ({ args }) => args[0] === 'complete' && optionIn(args, '--lab') === lab.slice(3),
-    );
-    expect(length, `confirmations of ${lab}`).toBeLessThanOrEqual(term.platform === 'github' ? 0 : 1);
-    if (length > 0) reach('confirmed download');
-  }
+  expect(
+    play.commands.filter(({ args }) => args[0] === 'complete'),
+    'confirmations in an ordinary term',
+  ).toEqual([]);
+  if (term.platform !== 'github') reach('final download');
 }

@@ -7,10 +7,7 @@ export function checkProgress(before: Ran, after: Ran): void {
   const [said, says] = [nextIn(before.printed), nextIn(after.printed)];
   // A decision can bring up the next case, and "decide 1 case" is then a new step.
   const wasNamed = said.commands.some((command) => wordsOf(command)[0] === after.args[0]);
-  // The assistant has added `--yes`, which confirms no download.
-  const wasLeftOpen = after.printed.includes("--yes doesn't answer that; `complete` does");
-  if (wasNamed && !wasLeftOpen)
-    expect(says.text, `the next step after ${after.args.join(' ')}`).not.toBe(said.text);
+  if (wasNamed) expect(says.text, `the next step after ${after.args.join(' ')}`).not.toBe(said.text);
 }
 
 export function checkWaitIsAhead({ printed, at }: Ran): void {

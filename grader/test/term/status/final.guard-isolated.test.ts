@@ -37,7 +37,7 @@ it('collects after `complete`, without a name, and keeps a suspicion open', asyn
   expect(play.office.read('releases.jsonl')).toContain('"by":"deadline --yes"');
 });
 
-it('lets only a person confirm the closing download', async () => {
+it('gives a letter only once staff say that the download is from after the last day', async () => {
   const { play, on, submit } = start('moodle');
   await submit('ann', 0, 1);
   on('17');
@@ -50,15 +50,17 @@ it('lets only a person confirm the closing download', async () => {
     private: folder,
     by: 'ta',
   };
-  const ask = vi.fn(async () => true);
   const log = vi.spyOn(console, 'log').mockImplementation(() => {});
   onTestFinished(() => log.mockRestore());
-  const letterAfter = async (yes) => {
-    await deadlineCommand(readPolicy(folder), { ...options, sandbox: 'bubblewrap', yes }, {}, ask);
+  const letterAfter = async (downloaded) => {
+    await deadlineCommand(readPolicy(folder), { ...options, sandbox: 'bubblewrap', yes: true, downloaded });
     return play.grade('ann').letter;
   };
-  expect([await letterAfter(true), await letterAfter(false)]).toEqual(['', 'A']);
-  expect(ask.mock.calls).toEqual([['Did you download all of Lab 3 after Fri 14 February 2020 23:59?', null]]);
+  expect([
+    await letterAfter(undefined),
+    await letterAfter('2020-02-14 10:00'),
+    await letterAfter('now'),
+  ]).toEqual(['', '', 'A']);
 });
 
 it("moves on from a page that can't be published, and publishes it once it can", async () => {

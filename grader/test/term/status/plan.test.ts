@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import type { EntryFacts, LabFacts, TermFacts } from '../../../src/term/status/facts.ts';
-import { labSteps } from '../../../src/term/status/lab-plan.ts';
 import { commandsOf, endOfDay, headlineOf, linesOf } from '../../../src/term/status/next-step.ts';
 import { statusFrom } from '../../../src/term/status/status.ts';
 import { labsIn, withTask } from '../../../src/term/status/step.ts';
@@ -12,6 +11,7 @@ const seenOn = (day: number, source: 'github' | 'download' = 'github') => ({
   source,
   until: end(50),
   seenAt: morning(day),
+  leftOutAt: 0,
 });
 
 interface Given {
@@ -104,7 +104,7 @@ const SILENT = { hasEarlyVerdict: false };
 const UNKNOWN = {
   term: { usesGitHub: false },
   lab: { sources: [], isHandedOut: false, isUnderway: false },
-  ann: { awaited: { source: undefined, until: end(50), seenAt: 0 } },
+  ann: { awaited: { source: undefined, until: end(50), seenAt: 0, leftOutAt: 0 } },
 };
 const FAILS = { canRepair: true };
 const REPAIR = 'Next, tomorrow, because 1 student can still repair Lab 1:';
@@ -182,17 +182,11 @@ describe('a lab that comes as a download', () => {
     expect(plan).toMatchObject({ headline: REPAIR, next: { commands: DOWNLOAD } });
   });
 
-  it('is released only with a download from after the slip days, even if that has nothing new', () => {
-    const facts = planFacts(28, { term, lab, ann: { ...seen(23), isReleased: false, isUnreleased: true } });
-    const [{ entries }] = facts.labs;
-    const releases = (day: number, all = entries) =>
-      withTask(
-        labSteps(facts, { ...facts.labs[0], entries: all }, { isNamed: true, downloadedAt: morning(day) }),
-        'release',
-      ).length;
-    expect([releases(23), releases(28)]).toEqual([0, 1]);
-    // The new download has only Bob's work.
-    expect(releases(28, [...entries, { ...entries[0], login: 'bob', ...seen(28) }])).toBe(0);
+  it('is asked for after the slip days, unless the last one has left the student out', () => {
+    const downloads = (awaited) =>
+      labsWith(planOn(28, { term, lab, ann: { awaited, isReleased: false } }), 'download');
+    expect(downloads(seen(23).awaited)).toEqual(['lab1']);
+    expect(downloads({ ...seen(23).awaited, leftOutAt: morning(28) })).toEqual([]);
   });
 });
 
@@ -235,7 +229,7 @@ it('never prints a command that can fail a student without saying when it is rig
     planOn(day, UNKNOWN),
     planOn(day, {
       lab: { sources: ['download'] },
-      ann: { awaited: seenOn(day, 'download'), isFinal: false },
+      ann: { awaited: { ...seenOn(28, 'download'), leftOutAt: morning(day) }, isFinal: false },
     }),
   ]);
   const screens = plans.flatMap(({ next, also }) => [next, ...also].map((step) => linesOf(step)));
@@ -281,9 +275,9 @@ it('lists held students, approvals and exams while it waits', () => {
   ]);
 });
 
-it('releases a closing download, and asks staff to confirm it', () => {
+it('releases a closing download, and asks about those whom it leaves out', () => {
   const lab = { sources: ['download'] };
-  const ann = { awaited: seenOn(51, 'download'), isFinal: false };
+  const ann = { awaited: { ...seenOn(28, 'download'), leftOutAt: morning(51) }, isFinal: false };
   const { steps, isFinal } = planOn(51, { lab, ann: { ...ann, isReleased: false, isUnreleased: true } });
   expect([isFinal, ...steps.map(({ task }) => task)]).toEqual([false, 'release', 'confirm-download']);
   expect(planOn(51, { lab, ann }).next.commands.at(-1)).toEqual(['complete', '--lab 1', expect.any(String)]);

@@ -8,6 +8,7 @@ import { writeRepository } from '../../../authoring/handout/repository.ts';
 import { rejectLeaks, safeHandoutTree } from '../../../authoring/handout/safe-tree.ts';
 import { readSecrets } from '../../../authoring/handout/secrets.ts';
 import { readManifest, updateHandout } from '../../../authoring/handout/update.ts';
+import { zipOfUpdate } from '../../../authoring/handout/update-zip.ts';
 import { MANIFEST, type Tree } from '../../../course/assignment-manifest.ts';
 import { type Lab, readLabOf } from '../../../course/catalogue.ts';
 import { commandLine } from '../../../course/command-line.ts';
@@ -18,11 +19,13 @@ import { quote, separator } from '../../../course/shell-text.ts';
 import { sha256 } from '../../../files/hash.ts';
 import { isInside, realPath } from '../../../files/real-path.ts';
 import { finishFolder, isEmptyFolder, writeFolder } from '../../../files/staging.ts';
+import { writeFile } from '../../../files/write.ts';
 import { git, line } from '../../../git.ts';
 import { formatCount } from '../../../plain-text.ts';
 import {
   announceTermRules,
   platformsIn,
+  platformsOf,
   privateFolderPath,
   type TermRules,
 } from '../../../term/gradebook/gradebook.ts';
@@ -139,8 +142,23 @@ async function updateCommand(
     console.log(
       `${folder}: updated ${formatCount(update.changed.length, 'file')}, commit ${update.commit.slice(0, 12)}`,
     );
+  if (update.commit !== undefined)
+    writeUpdateZip(
+      `${folder}-${update.commit.slice(0, 7)}.zip`,
+      zipOfUpdate(tree, added, update.changed),
+      added,
+    );
   if (added.length > 0) printWhatFollows(typed, labs.map(labNumber), options, term);
   return 0;
+}
+
+function writeUpdateZip(path: string, zip: Uint8Array, added: readonly string[]): void {
+  writeFile(path, zip);
+  console.log(`Students without git unpack this over their folder, which keeps their work: ${path}`);
+  if (added.length > 0)
+    console.log(
+      `Only this zip has the starter code of ${added.map(labName).join(', ')}, so each of them needs it, and unpacks it once.`,
+    );
 }
 
 /** `folder` is as the user typed it, and has the labs `numbers`. */
@@ -150,10 +168,9 @@ function printWhatFollows(
   options: HandoutOptions,
   term: TermRules | undefined,
 ): void {
-  if (!platformsIn(privateFolderPath(options.private)).includes('GitHub'))
-    console.log(
-      'Its RULES.md tells students to submit a zip file, because this term has no GitHub organization.',
-    );
+  const course = term?.course ?? readCourseHere();
+  if (platformsOf(course, privateFolderPath(options.private)).length === 0)
+    console.log('Its RULES.md tells students to submit a zip file, because course.json names no platform.');
   const next = listedLabs(term?.course).numbers.find((number) => number > Math.max(...numbers));
   console.log(
     `\nNext: give it to your students.${next === undefined ? '' : ` Later, add Lab ${next} to it:`}`,

@@ -1,5 +1,6 @@
 import { commandLine } from '../../../course/command-line.ts';
 import { plainText } from '../../../plain-text.ts';
+import { COPY_OF_OURS } from '../../../submissions/our-solutions.ts';
 import {
   type Book,
   type Category,
@@ -8,6 +9,7 @@ import {
   type ListedFinding,
   needsAttention,
   offersOf,
+  type StudentLab,
 } from '../../../term/gradebook/gradebook.ts';
 
 /** These can mean that a wrong grade is released, so none is left out. */
@@ -74,4 +76,14 @@ export function ignoredUploadLines(listed: readonly ListedFinding[]): string[] {
     ...lines,
     `To count such an upload, enter an extension, or a resit with \`${commandLine('resit')}\` and --from.`,
   ];
+}
+
+/** Names the work that is identical to a solution of the course. That holds no one back. */
+export function copyLines(labs: readonly StudentLab[]): string[] {
+  const lines = labs.flatMap(({ work, graded }) =>
+    (graded?.result.flags ?? []).flatMap((flag) =>
+      flag.startsWith(COPY_OF_OURS) ? `Note: ${work.owner}, ${work.lab}: ${flag}` : [],
+    ),
+  );
+  return [...new Set(lines)].map((line) => plainText(line));
 }

@@ -24,7 +24,7 @@ import {
   traitsOf,
 } from '../../../term/gradebook/gradebook.ts';
 import { unlessInvalid } from '../../../usage-error.ts';
-import { askInTerminal } from '../ask.ts';
+import { askInTerminal, askLine } from '../ask.ts';
 import { printAttention } from './attention.ts';
 
 /** The options of `npm run collect`. */
@@ -32,6 +32,7 @@ interface CollectOptions extends OrganizationOptions {
   readonly labs: readonly number[];
   readonly from?: string | undefined;
   readonly times?: string | undefined;
+  readonly downloaded?: string | undefined;
   readonly private?: string | undefined;
 }
 
@@ -45,14 +46,21 @@ export async function collectCommand(
   requireCurrentTerm(folder);
   const labs = options.labs.map((number) => readLabOf(course, number));
   requireListed(options.labs, course);
-  const { from, times } = options;
-  let needsReview = false;
+  const { from } = options;
+  let needsReview: boolean;
   if (from === undefined) {
     const access = connect(variables, { folder });
     const organization = findOrganization(folder, options);
     const repositories = await access.github.repositories(organization.organization);
     needsReview = await collectLabs(access, organization, repositories, folder, course, labs);
-  } else await collectDownload(folder, course, options.labs, { from, times }, askInTerminal);
+  } else
+    needsReview = await collectDownload(
+      folder,
+      course,
+      options.labs,
+      { ...options, from },
+      { ask: askInTerminal, askLine },
+    );
   const book = openBook(folder, course, { withChoices: false });
   // The work may be graded on other machines, which all need the same seeds.
   const ungraded = new Set(book.work.flatMap((work) => (work.ungraded.length > 0 ? work.lab : [])));

@@ -16,8 +16,6 @@ import {
   studentLab,
   WHOLE_CLASS,
 } from '../../../term/gradebook/gradebook.ts';
-import { groupBy } from '../../../term/lookup.ts';
-import { someNames } from '../../../term/status/next-step.ts';
 import { UsageError } from '../../../usage-error.ts';
 import type { Command } from '../../parsing/command.ts';
 import { command, flag, text } from '../../parsing/command.ts';
@@ -42,19 +40,15 @@ export const COMPLETE_COMMAND: Command = command({
     const { course } = readPolicy(folder);
     requireListed(parseLabs(named), course);
     const author = { by: nameOf(by), at: now() };
-    const record = (book: Book): StudentLab[] => {
+    const record = (book: Book): void => {
       const all = labIds(named).flatMap((lab) => concerned(book, lab, student, remove));
-      return recordCompletion(book, all, author, remove, student !== undefined);
+      recordCompletion(book, all, author, remove);
     };
     const whyNothing = remove
       ? 'no such work is recorded as complete'
-      : 'no more work is awaited, unless an extension or resit still runs, or a download is missing';
-    const { result: leftOut } = decideAndPrint(folder, WHOLE_CLASS, (read) => record(read()), whyNothing);
-    for (const [lab, own] of groupBy(leftOut, ({ work }) => work.lab))
-      console.log(
-        `${labName(lab)} is not final for ${someNames(own.map(({ login }) => login))}, whom the last download doesn't cover. Collect one of the whole class, or name a student with --student.`,
-      );
-    return leftOut.length > 0 ? 1 : 0;
+      : 'no more work is awaited, unless an extension or resit still runs';
+    decideAndPrint(folder, WHOLE_CLASS, (read) => record(read()), whyNothing);
+    return 0;
   },
 });
 

@@ -33,12 +33,15 @@ import { homeOf, isOnGitHub } from '../../../term/status/personal/home.ts';
 import type { Withdrawal } from '../../../term/status/roster-gaps.ts';
 import type { Step } from '../../../term/status/step.ts';
 import { labsIn } from '../../../term/status/step.ts';
+import { askLine } from '../ask.ts';
 
 export interface PlatformOptions extends OrganizationOptions {
   /** The labs that staff have named. */
   readonly labs?: readonly number[] | undefined;
   readonly from?: string | undefined;
   readonly times?: string | undefined;
+  readonly downloaded?: string | undefined;
+  readonly early?: boolean;
 }
 
 /** Brings each lab's work from its source, and takes its pages there. GitHub and its token are used only if a lab needs them. */
@@ -82,12 +85,16 @@ export class Platforms {
 
   /** Returns whether something was printed that needs review. */
   async collect(book: Book, steps: readonly Step[], ask: Ask): Promise<boolean> {
-    const { from, times, labs: named } = this.#options;
+    const { from, labs: named } = this.#options;
     const labs = labsIn(steps);
-    if (from !== undefined) {
-      await collectDownload(this.#folder, book.course, labs.map(labNumber), { from, times }, ask);
-      return false;
-    }
+    if (from !== undefined)
+      return collectDownload(
+        this.#folder,
+        book.course,
+        labs.map(labNumber),
+        { ...this.#options, from },
+        { ask, askLine },
+      );
     const pushed: Lab[] = [];
     for (const lab of labs)
       if (await this.#isPushed(book, lab)) pushed.push(readLabOf(book.course, labNumber(lab)));

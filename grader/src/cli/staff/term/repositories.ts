@@ -122,7 +122,7 @@ export async function repositoriesCommand(
   }
   if (checked !== undefined && targets.some(({ name }) => !existing.has(name)))
     console.log(quotaNote(checked.plan, Math.max(1, students.size)));
-  // Someone's work in skeletons/ must not be recorded as starter code below.
+  // Someone's work in skeletons/ stops the command before it changes anything.
   labFiles(
     courseRoot(),
     labs.map((number) => readLabOf(course, number).manifest),
@@ -138,7 +138,7 @@ export async function repositoriesCommand(
     );
   if (!isDryRun)
     changeFolder(folder, () => {
-      for (const number of labs) keepStarterCode(courseRoot(), readLabOf(course, number), folder);
+      for (const number of labs) keepStarterCode(readLabOf(course, number), folder);
     });
   const record = (lab: string, owner: string, { name, id }: Repository, members: Member[]): void => {
     const [old = { authors: [], findings: [], isPending: true as const }] = current.searchesOf(lab, owner);

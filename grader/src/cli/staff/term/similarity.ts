@@ -1,12 +1,15 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readSubmission, type SourceFile, SubmissionError, toolRoot } from 'harness/runtime';
-import { type Lab, readLabOf, skeletonFolder } from '../../../course/catalogue.ts';
+import { type Lab, readLabOf } from '../../../course/catalogue.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
+import { starterCodeOf } from '../../../course/starter-code.ts';
 import { formatJson } from '../../../files/json.ts';
 import { withSandbox } from '../../../jail/open.ts';
 import type { Sandbox } from '../../../jail/sandbox.ts';
+import { formatCount } from '../../../plain-text.ts';
 import { readGradedFiles } from '../../../submissions/graded-files.ts';
+import { ourSolutions } from '../../../submissions/our-solutions.ts';
 import { UnreadableSubmission } from '../../../submissions/selection.ts';
 import {
   type Book,
@@ -54,8 +57,16 @@ async function writeComparison(
 ): Promise<number> {
   const lab = readLabOf(book.course, labNumber(id));
   const notes: string[] = [];
+  const ours = ourSolutions(lab).map(({ name, files }) => ({
+    id: `our/${name}`,
+    name: `our/${name}`,
+    people: [],
+    earlier: true,
+    files,
+  }));
   const submissions = [
     ...(await readTerm(sandbox, book, lab, notes)),
+    ...ours,
     ...(earlier === undefined ? [] : readEarlierYears(earlier, lab, book, notes)),
   ];
   if (submissions.filter((work) => !work.earlier).length === 0)
@@ -76,7 +87,7 @@ async function writeComparison(
       : writeReport(out, files);
   for (const note of notes) console.log(note);
   console.log(
-    `Compared ${submissions.length} submissions. ${comparison.forReview} of ${comparison.compared} pairs need attention: ${join(folder, 'index.html')}`,
+    `Compared ${submissions.length - ours.length} submissions${ours.length === 0 ? '' : `, also with ${formatCount(ours.length, 'solution')} of the course`}. ${comparison.forReview} of ${comparison.compared} pairs need attention: ${join(folder, 'index.html')}`,
   );
   return 0;
 }
@@ -209,11 +220,5 @@ function readPublicCode(lab: Lab): readonly SourceFile[] {
   const harness = HARNESS_FILES.map((name) => join(toolRoot(), 'harness', 'src', name))
     .filter(existsSync)
     .map((path) => ({ path, text: readFileSync(path, 'utf8') }));
-  return [
-    ...readSubmission(skeletonFolder(lab), lab.manifest.files).files.map(({ path, text }) => ({
-      path: `skeleton/${path}`,
-      text,
-    })),
-    ...harness,
-  ];
+  return [...starterCodeOf(lab).map(({ path, text }) => ({ path: `skeleton/${path}`, text })), ...harness];
 }

@@ -11,15 +11,14 @@ import { formatCount } from '../../../plain-text.ts';
 import {
   type Book,
   choices as choicesOf,
-  enterCopy,
   enterWork,
   type FindingKind,
   type Found,
   folderKey,
-  folderOfRow,
   type Graded,
   isNoteOf,
   isResultOfRow,
+  noteOfRow,
   type OwnerWork,
   oncePerLab,
   type Remedy,
@@ -28,6 +27,7 @@ import {
   type SubmissionRow,
   type UploadNote,
   unreadableReason,
+  versionRemedies,
   workOfUpload,
 } from '../../../term/gradebook/gradebook.ts';
 import { groupBy } from '../../../term/lookup.ts';
@@ -42,27 +42,23 @@ interface Upload {
   readonly graded: Graded | undefined;
 }
 
-const notesIn = oncePerLab(({ folder }, lab) => readUploads(folder).uploads.filter((one) => one.lab === lab));
-
-const notesByFolder = oncePerLab((book, lab) => groupBy(notesIn(book, lab), ({ repository }) => repository));
-
 /** The uploads without an owner, except those that staff have given to someone. */
 const unassignedIn = oncePerLab((book, lab) =>
-  notesIn(book, lab).filter(
+  readUploads(book.folder).uploads.filter(
     (note) =>
-      note.unassigned?.reason === 'shared' ||
-      (note.unassigned !== undefined && workOfUpload(book, note) === undefined),
+      note.lab === lab &&
+      note.unassigned !== undefined &&
+      (note.unassigned.reason === 'shared' || workOfUpload(book, note) === undefined),
   ),
 );
 
 /** Oldest first. */
 function uploadsOf(book: Book, work: OwnerWork): Upload[] {
-  const notes = notesByFolder(book, work.lab);
-  if (notes.size === 0) return [];
   return work.pushes.flatMap((row) => {
-    const note = notes.get(folderOfRow(row))?.[0];
+    const note = noteOfRow(book, row);
+    if (note === undefined) return [];
     const graded = work.graded.find((one) => isResultOfRow(row, one));
-    return note === undefined ? [] : [{ id: graded?.key ?? folderKey(row.repository), row, note, graded }];
+    return { id: graded?.key ?? folderKey(row.repository), row, note, graded };
   });
 }
 
@@ -126,8 +122,7 @@ function isMember({ enrollment }: Book, { members }: OwnerWork, login: string): 
 export function uploadsOfMembers({ work }: StudentLab, book: Book): Found[] {
   const { lab, owner, members, pushes } = work;
   // Collecting again gives the group its own copy.
-  const keyOf = (row: SubmissionRow): string =>
-    notesByFolder(book, lab).get(folderOfRow(row))?.[0].key ?? folderKey(row.repository);
+  const keyOf = (row: SubmissionRow): string => noteOfRow(book, row)?.key ?? folderKey(row.repository);
   return members
     .flatMap((login) => (sameName(login, owner) ? [] : book.rowsOf(lab, login)))
     .filter((row) => row.commit === '' && !pushes.some((own) => keyOf(own) === keyOf(row)))
@@ -196,12 +191,20 @@ export function undecidedTimes({ work, assessment }: StudentLab, book: Book): Fo
     }
     if (note.times.every((time) => isBy(copyAt, Temporal.Instant.from(time)))) return [];
     const times = formatTimes(book, note.times);
-    const [kind, text]: [FindingKind, string] =
-      note.times.length === 1 && note.isLate
-        ? ['late-upload', `Canvas calls ${nameOf(upload)} late, but its time ${times} is not late`]
-        : ['several-times', `several times fit ${nameOf(upload)}: ${times}`];
-    return [{ kind, subject: id, text, remedies }];
+    return [{ kind: 'no-time', subject: id, text: whyUndecided(upload, times), remedies }];
   });
+}
+
+function whyUndecided(upload: Upload, times: string): string {
+  const {
+    times: [first = '', second],
+    isLate,
+    seenAt = first,
+  } = upload.note;
+  if (second !== undefined) return `several times are given for ${nameOf(upload)}: ${times}`;
+  if (Date.parse(seenAt) < Date.parse(first))
+    return `${nameOf(upload)} was downloaded before its time, ${times}`;
+  return `Canvas calls ${nameOf(upload)} ${isLate ? 'late' : 'punctual'}, but its time ${times} is ${isLate ? 'not late' : 'late'}`;
 }
 
 /** A later `--times` disagrees with the time that an earlier one gave. */
@@ -220,26 +223,19 @@ export function changedTimes({ work, assessment }: StudentLab, book: Book): Foun
   });
 }
 
-/** The upload that counts is a draft, lacks files, or comes from someone who is now in another group. */
+/** The upload that counts is a draft, or comes from someone who is now in another group. */
 export function doubtfulUploads({ work, graded, assessment }: StudentLab, book: Book): Found[] {
   if (graded === undefined || isChosen(assessment.choice, assessment.counted.submission)) return [];
   const uploads = uploadsOf(book, work);
   const upload = uploads.find(({ id }) => id === graded.key);
   if (upload === undefined) return [];
-  const { isDraft, problem, authors, unassigned } = upload.note;
+  const { isDraft, authors, unassigned } = upload.note;
   const remedies = [{ type: 'confirm' } as const, ...choices(uploads.filter((one) => one !== upload))];
   const found: Found[] = [];
-  const add = (kind: FindingKind, text: string, ...more: Remedy[]): void => {
-    found.push({
-      kind,
-      subject: upload.id,
-      text: `${nameOf(upload)} ${text}`,
-      remedies: [...remedies, ...more],
-    });
+  const add = (kind: FindingKind, text: string): void => {
+    found.push({ kind, subject: upload.id, text: `${nameOf(upload)} ${text}`, remedies });
   };
   if (isDraft) add('draft-upload', 'is a draft in Moodle, and was not submitted');
-  if (problem !== undefined && graded.result.points < graded.result.of && !unreadableReason(graded))
-    add('incomplete-upload', `is incomplete: ${problem}`, unpackedCopy(upload));
   const enrolled = authors.filter((login) => book.enrollment.byLogin.has(login));
   if (unassigned === undefined && enrolled.length > 0 && !enrolled.some((one) => isMember(book, work, one)))
     add('foreign-upload', 'comes from a student who is not in this group');
@@ -257,23 +253,24 @@ export function unreadableWork({ work, graded, assessment }: StudentLab, book: B
   const own = work.submissions.find((one) => work.resultOf(one) === graded);
   if (isChosen(assessment.choice, own)) return [];
   const upload = uploadsOf(book, work).find(({ id }) => id === graded.key);
-  const text = upload
-    ? `${nameOf(upload)} has no code that can be graded${whyNoCode(book, upload.note)}`
-    : `${commit === undefined ? 'upload' : 'commit'} ${(commit ?? graded.key).slice(0, 12)} can't be read (${reason})`;
+  const hasVersions = graded.result.submission.versions !== undefined;
+  const text =
+    upload && !hasVersions
+      ? `${nameOf(upload)} has no code that can be graded${whyNoCode(book, upload.note, reason)}`
+      : `${commit === undefined ? 'upload' : 'commit'} ${(commit ?? graded.key).slice(0, 12)} can't be read (${reason})`;
   const offered = work.submissions.filter((one) => one === own || !assessment.counted.tooLate.includes(one));
-  const remedies = [...choicesOf(...offered.slice(-MAX_CHOICES)), ...(upload ? [unpackedCopy(upload)] : [])];
+  const others = choicesOf(...offered.slice(-MAX_CHOICES));
+  const remedies = upload ? [...versionRemedies(graded, upload.row), ...others] : others;
   return [{ kind: 'unreadable', subject: graded.key, text, remedies }];
 }
 
 const MAX_FILE_NAMES = 3;
 
-function whyNoCode({ folder }: Book, { problem, repository }: UploadNote): string {
+function whyNoCode({ folder }: Book, { problem, repository }: UploadNote, reason: string): string {
   if (problem !== undefined) return `: ${problem}`;
+  // Otherwise a limit was hit, or two names clash.
+  if (!reason.includes('has no file of this lab')) return `: ${reason}`;
   const files = listFiles(join(folder, repository));
   const more = files.length > MAX_FILE_NAMES ? ` and ${files.length - MAX_FILE_NAMES} more` : '';
   return files.length === 0 ? '' : `: it has ${files.slice(0, MAX_FILE_NAMES).join(', ')}${more}`;
-}
-
-function unpackedCopy({ row }: Upload): Remedy {
-  return enterCopy('Add an unpacked copy', row.submittedAt);
 }

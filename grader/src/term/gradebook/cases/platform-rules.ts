@@ -20,8 +20,6 @@ export interface PlatformRules {
   readonly undecidedTimes: Find;
   /** The rule about work without code. */
   readonly unreadableWork: Find;
-  /** Whether the word that the last download has all work says nothing about this student. */
-  readonly isLeftOut: (book: Book, one: StudentLab) => boolean;
   /** The submissions of a lab whose time the platform's own lateness contradicts, each with the time that this implies. */
   readonly correctedTimes: (book: Book, lab: string) => ReadonlyMap<SubmissionRow, string | undefined>;
 }

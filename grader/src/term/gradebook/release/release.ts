@@ -17,6 +17,7 @@ import { changeFolder } from '../facts/store/change.ts';
 import type { Release } from '../facts/tables/releases.ts';
 import { forLogin } from '../facts/tables/releases.ts';
 import { awaitedBy } from '../grades/age/awaited.ts';
+import { waitsForDownload } from '../grades/age/downloads.ts';
 import { requireWaitIsOver, withoutWait } from '../grades/age/early.ts';
 import { requireDecidedRules, waitsForRules } from '../grades/age/rules.ts';
 import { releasedScore } from '../grades/score.ts';
@@ -31,6 +32,9 @@ interface Released {
   readonly findings: readonly ListedFinding[];
   readonly heldBack: readonly { readonly login: string; readonly reasons: readonly string[] }[];
 }
+
+const OLD_DOWNLOAD =
+  'no download of this work is known to be from after the slip days; collect a new one, and say when it was made';
 
 interface ReleaseOptions {
   /** Staff have said not to wait for the free slip days. */
@@ -64,10 +68,11 @@ export function release(
   const own = book.students.map(({ login }) => {
     const one = studentLab(book, login, lab);
     const findings = findingsOf(book, one, BLOCKING);
+    const reasons = findings.flatMap(({ isBlocking, text }) => (isBlocking ? text : []));
     return {
       ...one,
       findings,
-      reasons: findings.flatMap(({ isBlocking, text }) => (isBlocking ? text : [])),
+      reasons: reasons.length === 0 && waitsForDownload(book, one) ? [OLD_DOWNLOAD] : reasons,
     };
   });
   const heldBack = own.flatMap(({ login, reasons }) => (reasons.length === 0 ? [] : [{ login, reasons }]));
@@ -117,11 +122,19 @@ export function hasResults(book: Book, own: readonly StudentLab[]): boolean {
 export function unreleased(term: Term, lab: string): StudentLabEntry[] {
   if (waitsForRules(term.book, lab)) return [];
   const own = labsOf(term.students, [lab]);
-  return (hasResults(term.book, own) ? own : []).filter(
-    ({ login, blockers, release: last, score, graded }) =>
-      blockers.length === 0 &&
-      (last === undefined || score.status === 'changed' || isOtherSubmission(term.book, last, login, graded)),
-  );
+  return (hasResults(term.book, own) ? own : []).filter((one) => {
+    const { login, release: last, score, graded } = one;
+    return (
+      (last === undefined ||
+        score.status === 'changed' ||
+        isOtherSubmission(term.book, last, login, graded)) &&
+      !isHeldBack(term.book, one)
+    );
+  });
+}
+
+function isHeldBack(book: Book, one: StudentLabEntry): boolean {
+  return one.blockers.length > 0 || waitsForDownload(book, one);
 }
 
 export function needsRelease(term: Term, lab: string): boolean {
@@ -147,7 +160,7 @@ function isOtherSubmission(
 /** How many students a release now would reach, and how many it would hold back. */
 export function readiness(term: Term, lab: string): { ready: number; heldBack: number } {
   const own = labsOf(term.students, [lab]);
-  const heldBack = own.filter(({ blockers }) => blockers.length > 0).length;
+  const heldBack = own.filter((one) => isHeldBack(term.book, one)).length;
   return { ready: own.length - heldBack, heldBack };
 }
 

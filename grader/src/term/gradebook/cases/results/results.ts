@@ -1,14 +1,18 @@
 /** Rules about how a submission was graded. */
 
+import { isChosen } from '../../../../course/policy/grades/choice.ts';
 import { forStudent } from '../../../../judging/result/audience.ts';
 import { wasJudged } from '../../../../judging/result/final.ts';
 import { withPlace } from '../../../../judging/result/problem-text.ts';
-import { OTHER_WORK } from '../../../../submissions/overlay.ts';
+import { OTHER_WORK, SKIPPED, shownPath } from '../../../../submissions/overlay.ts';
 import type { Book } from '../../facts/book/book.ts';
+import { type Graded, unreadableReason } from '../../facts/results/results.ts';
+import { isResultOfRow, type SubmissionRow } from '../../facts/tables/submissions.ts';
+import { noteOfRow } from '../../grades/age/downloads.ts';
 import { whyOutdated } from '../../grades/age/results.ts';
 import type { StudentLab } from '../../grades/student-lab.ts';
 import type { Found } from '../finding.ts';
-import { enterCopy } from '../remedy.ts';
+import { enterCopy, enterWork, type Remedy } from '../remedy.ts';
 
 /** Grading again settles these. */
 export function unreliableResult({ graded }: StudentLab, book: Book): Found[] {
@@ -27,22 +31,59 @@ export function unreliableResult({ graded }: StudentLab, book: Book): Found[] {
 }
 
 /** Work that may exist, but was not graded. */
-export function overlookedWork({ graded }: StudentLab): Found[] {
-  if (graded === undefined || graded.result.points === graded.result.of) return [];
+export function overlookedWork(one: StudentLab, book: Book): Found[] {
+  const { work, graded } = one;
+  if (graded === undefined || graded.result.points === graded.result.of || unreadableReason(graded))
+    return [];
+  // A later upload can have the same graded files, and a new version beside them.
+  const { commits = [] } = work.submissions.find((own) => work.resultOf(own) === graded) ?? {};
+  const later = work.graded.filter(
+    ({ key, grading }) => key !== graded.key && grading.commit === undefined && commits.includes(key),
+  );
+  const found = [graded, ...later].flatMap((own) => overlookedIn(own, one, book));
+  return found.filter(({ text }, index) => found.findIndex((other) => other.text === text) === index);
+}
+
+function overlookedIn(graded: Graded, { work, assessment }: StudentLab, book: Book): Found[] {
   const { result, key } = graded;
-  const remedies = [enterCopy('Grade a corrected copy', graded.grading.submittedAt)];
+  const row = work.pushes.find((one) => isResultOfRow(one, graded));
+  const { versions = [] } = result.submission;
+  const isKept = isChosen(assessment.choice, assessment.counted.submission);
+  const problem = row && !isKept ? noteOfRow(book, row)?.problem : undefined;
   const missing = result.problems
     .filter(({ kind, line }) => kind === 'missing' && line === 0)
     .map(({ path }) => path);
+  const skipped = result.flags.filter((flag) => flag.startsWith(`${SKIPPED}:`));
   const texts = [
-    ...result.flags.filter((flag) => flag.startsWith(OTHER_WORK)),
+    ...(versions.length === 0
+      ? result.flags.filter((flag) => flag.startsWith(OTHER_WORK))
+      : [`there is another version of the graded files: ${versions.map(shownPath).join(', ')}`]),
+    ...(problem === undefined ? [] : [`the upload is incomplete: ${problem}`]),
     ...(missing.length === 0
       ? []
-      : [`missing, unless under another name or in an archive: ${missing.join(', ')}`]),
+      : [`missing, unless under another name: ${missing.join(', ')}`, ...skipped]),
   ];
-  return texts.length === 0
-    ? []
-    : [{ kind: 'overlooked-work', subject: key, text: texts.join('; '), remedies }];
+  if (texts.length === 0) return [];
+  return [
+    { kind: 'overlooked-work', subject: key, text: texts.join('; '), remedies: versionRemedies(graded, row) },
+  ];
+}
+
+/** A folder can be graded as it is. Single files need a copy in which they have the right names. */
+export function versionRemedies({ result, grading }: Graded, row: SubmissionRow | undefined): Remedy[] {
+  const { versions = [] } = result.submission;
+  const at = row?.submittedAt ?? grading.submittedAt;
+  const folders = versions.filter((one) => one.endsWith('/'));
+  const files = versions
+    .filter((one) => !folders.includes(one))
+    .map((one) => shownPath(one) || 'the top folder');
+  const label = files.length === 0 ? 'Grade a corrected copy' : `Grade a copy that uses ${files.join(', ')}`;
+  return [
+    ...folders.map((one) =>
+      enterWork(`${grading.folder}/${one.slice(0, -1)}`, '', at, `Grade ${shownPath(one)}`),
+    ),
+    ...(files.length > 0 || folders.length === 0 ? [enterCopy(label, at)] : []),
+  ];
 }
 
 export function resultNotes({ graded }: StudentLab): Found[] {

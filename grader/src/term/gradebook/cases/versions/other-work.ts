@@ -108,7 +108,7 @@ export function unknownRivals(one: StudentLab, book: Book): Found[] {
     const isLast = assessment.windows.some(
       (window) => lastPushed(work.submissions, window)?.submission === submission,
     );
-    return [...platformRules().unreadableWork(other, book), ...(isLast ? overlookedWork(other) : [])];
+    return [...platformRules().unreadableWork(other, book), ...(isLast ? overlookedWork(other, book) : [])];
   });
 }
 

@@ -2,6 +2,7 @@ import { parseArrival, parseLocalTime } from '../../../../files/times.ts';
 import { UsageError } from '../../../../usage-error.ts';
 import type { Remedy } from '../../cases/remedy.ts';
 import { type Book, findStudent, type OwnerWork } from '../../facts/book/book.ts';
+import { whyImpossible } from '../../grades/age/moments.ts';
 import { membersOf } from '../adjust.ts';
 import type { Author } from '../record.ts';
 
@@ -85,8 +86,9 @@ export function instantIn({ course, now }: Book, step: Step, field: Field): stri
   const text = required(step, field);
   const { value, problem } = parseArrival(text, course.timeZone);
   if (value === undefined) throw new UsageError(`--${field} ${problem}.`);
-  if (Date.parse(value) > Date.parse(now))
-    throw new UsageError(`The time "${text}" is in the future. Enter when the work was submitted.`);
+  const why = whyImpossible({ course, now }, step.lab, value);
+  if (why !== undefined)
+    throw new UsageError(`The time "${text}" ${why}. Enter when the work was submitted.`);
   return value;
 }
 

@@ -1,4 +1,3 @@
-import { platformRules } from '../../cases/platform-rules.ts';
 import type { Book } from '../../facts/book/book.ts';
 import { CONFIRMATIONS } from '../../facts/records/decided-tables.ts';
 import { completionKey } from '../../grades/age/sources.ts';
@@ -8,19 +7,13 @@ import type { Author } from '../record.ts';
 import { record } from '../record.ts';
 import { newRows, removals } from '../replace-rows.ts';
 
-/**
- * Records that no more work will come in these labs of students, or takes that back. Unless staff have named them, it skips those whom
- * the last download doesn't cover, and returns them. Call it within `changeFolder`.
- */
+/** Records that no more work will come in these labs of students, or takes that back. Call it within `changeFolder`. */
 export function recordCompletion(
   book: Book,
-  all: readonly StudentLab[],
+  own: readonly StudentLab[],
   author: Author,
   shouldRemove: boolean,
-  areNamed = false,
-): StudentLab[] {
-  const leftOut = shouldRemove || areNamed ? [] : all.filter((one) => platformRules().isLeftOut(book, one));
-  const own = all.filter((one) => !leftOut.includes(one));
+): void {
   const rows = own.map(({ login, assessment }) => ({
     lab: assessment.lab,
     login,
@@ -35,5 +28,4 @@ export function recordCompletion(
     shouldRemove ? removals(book, CONFIRMATIONS, old, 'Removed') : newRows(CONFIRMATIONS, rows),
     author,
   );
-  return leftOut;
 }

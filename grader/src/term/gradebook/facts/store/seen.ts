@@ -19,7 +19,8 @@ const Line = z.strictObject({
   /**
    * `github` and `download` are sources of work. `checks`: the lab was graded. `pages`: a release was published. `notices`: so were verdicts and costs.
    * `handout`: the lab has repositories that the tool didn't create.
-   * `covered`: the last download that covered this owner was collected. The line without an owner is about the lab's last download.
+   * `download`: the download with this `hash` had this owner's work, or someone who knows said that there was none. `at` is when staff
+   * say it was made. The line without an owner has that time, or else the time of collecting. `covered` is kept, but not read.
    * `news`: see `status/heard.ts`. `failed`: `deadline` couldn't do these `tasks`.
    */
   what: z.enum([...SIGHTINGS, 'failed', ...SNAPSHOTS]),
@@ -34,7 +35,7 @@ const Line = z.strictObject({
     .regex(/^[0-9a-f]{40,64}$/)
     .optional(),
   tasks: z.array(z.string()).optional(),
-  /** `at` is only the date of a file, so it makes no grade final. */
+  /** `at` is only the date of a file, so it doesn't count. */
   isFileDate: z.literal(true).optional(),
 });
 export type Seen = z.infer<typeof Line>;
@@ -66,7 +67,7 @@ function parseSeen(content: string, path: string): Seen[] {
       throw new UsageError(`${path}, line ${index + 1} is damaged. Delete this line, and collect again.`);
     return line;
   });
-  // A download is as old as when it was first given. Otherwise, the latest line stands.
+  // If two assistants gave a download different times, the earlier one stands. Otherwise, the latest line does.
   const rank = ({ what, at }: Seen): number => (at ? Date.parse(at) : 0) * (what === 'download' ? -1 : 1);
   return lastOfEach(lines.sort((a, b) => rank(a) - rank(b) || ((a.hash ?? '') < (b.hash ?? '') ? -1 : 1)));
 }

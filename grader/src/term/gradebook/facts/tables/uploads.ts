@@ -35,6 +35,11 @@ const UploadNote = z.object({
   at: z.string().optional(),
   /** Canvas or staff only said that it is not late, so `at` is an upper bound. */
   isTimeAssumed: z.boolean(),
+  /** The hash and the time of the first download that had it. */
+  seenIn: z.string().optional(),
+  seenAt: z.iso.datetime().optional(),
+  /** When it was first collected. Unlike `seenAt`, that holds also if staff gave a wrong time. */
+  collectedAt: z.iso.datetime().optional(),
   /** The highest id of its files in Canvas. Later files get higher ids, but students can also submit old files. */
   fileId: z.number().optional(),
   /** The user under whom Canvas lists the file with `fileId`, and the name of that file. Without `hasOwnName`, it may be a group's. */

@@ -1,11 +1,12 @@
 /** Converts decisions that earlier versions stored in other words: keys of `confirmations.csv`, and lines of `declined-rules.jsonl`. */
 
-/** Versions 4 and 5 stored these about the work of a resit. */
+/** Versions 4 and 5 stored the first four about the work of a resit. */
 const MERGED_KINDS: ReadonlyMap<string, string> = new Map([
   ['provisional', 'unofficial'],
   ['public-only', 'unofficial'],
   ['no-jail', 'unofficial'],
   ['other-rules', 'other-conditions'],
+  ['incomplete-upload', 'overlooked-work'],
 ]);
 
 export function upgradeKey(key: string): string {

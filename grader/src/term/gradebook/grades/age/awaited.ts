@@ -6,6 +6,7 @@ import type { OwnerWork } from '../../facts/book/work.ts';
 import type { Source } from '../../facts/store/seen.ts';
 import { isUpload, timesOf } from '../../facts/tables/submissions.ts';
 import type { StudentLab } from '../student-lab.ts';
+import { confirmedAt, leftOutAt, waitsForDownload } from './downloads.ts';
 import {
   hasRepository,
   isComplete,
@@ -20,24 +21,26 @@ import { isWaivedInLab } from './waived.ts';
 /** Undefined if the private folder has all work that can count. */
 export function awaitedBy(book: Book, one: StudentLab): Unseen | undefined {
   const { assessment, work } = one;
-  if (assessment.exemption !== undefined || assessment.adjustment.isCarried || isComplete(book, one))
-    return undefined;
+  if (assessment.exemption !== undefined || assessment.adjustment.isCarried) return undefined;
+  if (isComplete(book, one) && !waitsForDownload(book, one)) return undefined;
   const { lab, owner } = work;
   // The time of one repository says nothing about another that staff have entered since.
   const isSameRepository = book.searchesOf(lab, owner)[0]?.assigned === book.assignedRepository(lab, owner);
   const lines = seenIn(book)
     .of(lab, owner)
-    .filter(({ what }) => what !== 'github' || isSameRepository);
+    .filter(({ what, isFileDate }) => (what === 'github' ? isSameRepository : !isFileDate));
   const all = ownSources(book, work).map((source) => ({
     source,
     until: source === 'github' ? lastPush(book, one) : lastAccepted(assessment),
-    seenAt: Math.max(0, ...lines.flatMap(({ what, at }) => (what === source && at ? Date.parse(at) : []))),
+    seenAt: Math.max(
+      source === 'download' ? confirmedAt(book, one) : 0,
+      ...lines.flatMap(({ what, at }) => (what === source && at ? Date.parse(at) : [])),
+    ),
+    leftOutAt: source === 'download' ? leftOutAt(book, work) : 0,
   }));
   if (sourcesOf(book, work.lab).length === 0 && isUncollected(book, one))
-    return { source: undefined, until: lastAccepted(assessment), seenAt: 0 };
-  const isProven = ({ source, until }: Unseen): boolean =>
-    lines.some(({ what, at = '', isFileDate }) => what === source && !isFileDate && Date.parse(at) > until);
-  return all.find((unseen) => !isProven(unseen));
+    return { source: undefined, until: lastAccepted(assessment), seenAt: 0, leftOutAt: 0 };
+  return all.find(({ seenAt, until }) => seenAt <= until);
 }
 
 /** After `maxLateDays`, a student who has a branch or an earlier version can still submit it, until the course's last day. */

@@ -3,6 +3,7 @@
 import type { DatedCourse } from '../../../../course/policy/course.ts';
 import type { DueDates, LabAssessment } from '../../../../course/policy/grades/assessment.ts';
 import { sectionDatesOf } from '../../../../course/policy/grades/due-dates.ts';
+import { labName } from '../../../../course/policy/lab-id.ts';
 import type { Deadline } from '../../../../course/policy/lateness.ts';
 import { lastInstant } from '../../../../course/policy/lateness.ts';
 import { isBy } from '../../../../course/policy/submissions.ts';
@@ -59,4 +60,17 @@ export function runningUntil(
 ): string | undefined {
   const isExtended = extension !== undefined && isBy(now, lastInstant(deadline));
   return resits.findLast(({ end }) => isBy(now, end))?.until ?? (isExtended ? deadline.local : undefined);
+}
+
+const HALF_A_YEAR_MS = 183 * 24 * 3_600_000;
+
+/** Why no work for a lab can have arrived at this time, if it can't. */
+export function whyImpossible(
+  { course, now }: Pick<Book, 'course' | 'now'>,
+  lab: string,
+  at: string,
+): string | undefined {
+  if (Date.parse(at) > Date.parse(now)) return 'is in the future';
+  const isTooEarly = Date.parse(at) < firstDueAt(course, lab) - HALF_A_YEAR_MS;
+  return isTooEarly ? `is more than half a year before the deadline of ${labName(lab)}` : undefined;
 }

@@ -1,8 +1,10 @@
-/** Finds the platforms of a term in its private folder, because course.json names none. */
+/** Finds the platforms of a term in its private folder, for a course.json that names none. */
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Course } from '../../../../course/policy/course.ts';
 import type { Platform } from '../../../../course/rules/platform.ts';
+import { statedPlatforms } from '../../../../course/rules/platform.ts';
 import { isOtherCourse } from '../../facts/rules/policy.ts';
 import { readUploads } from '../../facts/tables/uploads.ts';
 
@@ -15,4 +17,8 @@ export function platformsIn(folder: string): Platform[] {
   if (uploads.some(({ fileId }) => fileId !== undefined)) platforms.push('Canvas');
   if (recipients.length > 0) platforms.push('Moodle');
   return platforms;
+}
+
+export function platformsOf(course: Pick<Course, 'platform'>, folder: string): Platform[] {
+  return statedPlatforms(course) ?? platformsIn(folder);
 }

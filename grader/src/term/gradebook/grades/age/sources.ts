@@ -24,6 +24,8 @@ export interface Unseen {
   readonly until: number;
   /** Up to when the source was seen, or 0. */
   readonly seenAt: number;
+  /** When the last download was made that left the student out, or 0. Only a person can say that she had no work then. */
+  readonly leftOutAt: number;
 }
 
 /** The lines of `seen.jsonl`, with today's names. Those about a whole lab have the owner ''. */
@@ -89,11 +91,6 @@ export function hasRepository(book: Book, { lab, owner }: OwnerWork): boolean {
   return book.searchesOf(lab, owner).some(({ repository }) => repository !== undefined);
 }
 
-/** Only the date of a file says that a download was made after the end, so staff have to confirm it. */
-export function isUnconfirmed({ seenAt, until }: Unseen): boolean {
-  return seenAt > until;
-}
-
 export function lastAccepted({ windows }: LabAssessment): number {
   return Math.max(...windows.map(({ end }) => end.epochMilliseconds));
 }
@@ -107,11 +104,16 @@ export function completionKey(assessment: LabAssessment): string {
 
 const confirmationsOf = oncePerBook(({ confirmations }) => byLogin(confirmations));
 
-/** Whether staff said that no more work will come from one of these students, or from anyone if none is known. It may have come since. */
-export function wasCompleted(book: Book, lab: string, logins: readonly string[]): boolean {
+/** Whether staff said by the time `at` that no more work will come from one of these students, or from anyone if none is known. */
+export function wasCompleted(book: Book, lab: string, logins: readonly string[], at: string): boolean {
   const rows =
     logins.length === 0 ? book.confirmations : logins.flatMap((login) => confirmationsOf(book)(login));
-  return rows.some((row) => row.lab === lab && row.anomaly.startsWith('no-more-work '));
+  return rows.some(
+    (row) =>
+      row.lab === lab &&
+      row.anomaly.startsWith('no-more-work ') &&
+      recordedAt(row, book.course.timeZone) < Date.parse(at),
+  );
 }
 
 /** Whether staff said that no more work will come, and none was accepted since. */
