@@ -101,7 +101,7 @@ export class Frame {
     });
     expect({ points, flags, problems, unofficial }).toEqual({
       points: of,
-      flags: [],
+      flags: ["the code is identical to the course's solution/"],
       problems: [],
       unofficial: [],
     });
