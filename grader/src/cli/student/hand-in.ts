@@ -1,4 +1,4 @@
-/** `npm run labN -- --zip`: writes the file that a student hands in. */
+/** `npm run labN -- --zip`: writes the file that a student submits. */
 
 import { resolve } from 'node:path';
 import { NotExamined } from 'harness/core';
@@ -30,7 +30,7 @@ export async function writeHandIn(lab: Lab, folder: string, checkCommand: string
       throw error instanceof NotExamined ? new UsageError(`${error.message} Try again.`) : error;
     });
   if (problems.length === 0) {
-    console.log('All of them load. Hand in this file, and write it again after each change.');
+    console.log('All of them load. Submit this file, and write it again after each change.');
     return 0;
   }
   console.log("\nThis code doesn't load, so each check that needs it gives no points:");

@@ -59,7 +59,7 @@ export function requireFilesOfLab(
 ): void {
   const { id } = lab.manifest;
   const refusal = (text: string): UsageError => new UsageError(plainText(`Nothing was collected. ${text}`));
-  // These have ids of their assignment. A single student can hand in an old file again.
+  // These uploads carry the ids of their assignment. One match proves nothing, since a student can resubmit an old file.
   const twins = found.flatMap(({ key, upload: { platform }, author }) =>
     platform === 'Canvas' || (platform === 'Moodle' && !author.isGroup)
       ? notes.filter((one) => one.key === key && one.lab !== id).slice(0, 1)
@@ -101,7 +101,7 @@ export function requireTimesOfLab(lab: string, found: readonly Found[], notes: r
       : { owner: work?.owner, other: labName(note.lab), isOfWorksheet };
   });
   const [twin] = twins;
-  // In Moodle, a student can hand in two labs in the same minute.
+  // In Moodle, a student can submit two labs in the same minute.
   if (twin === undefined || (twin.isOfWorksheet && twins.length <= timed.length / 2)) return;
   const advice = twin.isOfWorksheet
     ? `Download the worksheet of ${labName(lab)}`
