@@ -1,4 +1,4 @@
-/** The file that a student hands in. The labs' page writes it too, so this imports nothing of Node. */
+/** The file that a student submits. The labs' page writes it too, so this imports nothing of Node. */
 import { strToU8, zipSync } from 'fflate';
 import type { SourceFile } from 'harness/runtime';
 

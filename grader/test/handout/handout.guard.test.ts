@@ -164,7 +164,7 @@ describe('a clone of the assignment repository', () => {
     expect(exitCode).toBe(1);
   });
 
-  it('writes the graded files for handing in, and says if they do not load', async () => {
+  it('writes the graded files for submitting, and says if they do not load', async () => {
     const packed = () => Object.keys(unzipSync(readFileSync(join(clone, 'lab4-paxos.zip'))));
     expect((await command(clone, 'lab4', '--zip')).exitCode).toBe(0);
     expect(packed()).toEqual(['acceptor.ts', 'learner.ts', 'paxos-node.ts', 'proposer.ts']);

@@ -95,7 +95,7 @@ const OPTIONS = {
   serve: { type: 'string', array: true, describe: 'Run one of your servers on a port, such as http 8080' },
   test: flag('Run your own tests (*.test.ts)'),
   quiz: flag('Practice: answer a question about your own code'),
-  zip: flag('Write the file to hand in, with exactly the files that are graded'),
+  zip: flag('Write the file to submit, with exactly the files that are graded'),
   impl: text('Use the files in this folder instead of your folder in skeletons/'),
   solution: flag('Staff: use the reference solution'),
 } as const;
@@ -211,7 +211,7 @@ async function labCommand(named: Lab, course: Course, options: LabOptions): Prom
       return runOwnTests(lab, course, { ...options, folder, command, source: sourceOf(folder, lab) });
     }
     case 'zip':
-      return (await import('./hand-in.ts')).writeHandIn(lab, folder, commandFor(lab, options, '--check'));
+      return (await import('./zip.ts')).writeLabZip(lab, folder, commandFor(lab, options, '--check'));
     case 'quiz':
       return (await import('./quiz.ts')).quiz(lab, folder, options.seed);
   }

@@ -29,14 +29,14 @@ export function submittingRules(course: Course, platforms: readonly Platform[]):
     );
   if (takesFiles(platforms))
     rules.push(
-      `The command npm run ${course.labs[0]?.id} -- --zip writes a zip file with your code for that lab, and each lab has the same option. ${handIn(platforms)}. Write it again after each change.`,
+      `The command npm run ${course.labs[0]?.id} -- --zip writes a zip file with your code for that lab, and each lab has the same option. ${whereToSubmit(platforms)}. Write it again after each change.`,
     );
   if (course.labs.some(({ work }) => work === 'group'))
     rules.push('A group submits one solution, which counts for all its members.');
   return rules;
 }
 
-function handIn(platforms: readonly Platform[]): string {
+function whereToSubmit(platforms: readonly Platform[]): string {
   const sites = uploadSites(platforms);
   if (sites === '') return 'Submit it where staff tell you';
   return `Upload it to the lab's assignment in ${sites}${platforms.includes('folder') ? ', unless staff name another place' : ''}`;

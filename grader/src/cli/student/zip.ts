@@ -14,7 +14,7 @@ import { readWithNotices } from '../../submissions/student-files.ts';
 import { UsageError } from '../../usage-error.ts';
 
 /** Returns the exit code: 1 if some of the files don't load. The zip is written anyway, because the others can still earn points. */
-export async function writeHandIn(lab: Lab, folder: string, checkCommand: string): Promise<number> {
+export async function writeLabZip(lab: Lab, folder: string, checkCommand: string): Promise<number> {
   const submission = readWithNotices(folder, lab);
   const files = submission.files.filter(({ path }) => !lab.manifest.given.includes(path));
   const name = `${lab.manifest.folder}.zip`;
