@@ -20,12 +20,15 @@ async function compareLab4(earlier?: string) {
   const book = readBook(term, course2020);
   const options = { book, lab: 'lab4', threshold: 0.5, sandbox: 'bubblewrap' } as const;
   expect(await similarityCommand(earlier === undefined ? options : { ...options, earlier })).toBe(0);
-  return JSON.parse(read('similarity/lab4/report.json'));
+  const { pairs, notes } = JSON.parse(read('similarity/lab4/report.json'));
+  const isOurs = ({ right }) => right.startsWith('our/');
+  return { notes, pairs: pairs.filter((one) => !isOurs(one)), withOurs: pairs.filter(isOurs) };
 }
 
 describe('npm run similarity', () => {
   it('lists a copy first', async () => {
-    const { pairs } = await compareLab4();
+    const { pairs, withOurs } = await compareLab4();
+    expect(withOurs).toContainEqual(expect.objectContaining({ left: 'north', right: 'our/solution' }));
     expect(pairs).toHaveLength(3);
     expect(pairs[0]).toMatchObject({ left: 'copy', right: 'north' });
     expect(pairs[0].similarity).toBeGreaterThan(0.9);
