@@ -23,7 +23,8 @@ async function serve(listener) {
   return `http://127.0.0.1:${server.address().port}`;
 }
 
-const apiOf = async (listener) => new Api({ url: await serve(listener), token: 'made-up' });
+const apiOf = async (listener, options = {}) =>
+  new Api({ url: await serve(listener), token: 'made-up', ...options });
 
 it('leaves a second between writes, and three between those that notify', async () => {
   const api = await apiOf((_, response) => response.end('{}'));
@@ -35,30 +36,41 @@ it('leaves a second between writes, and three between those that notify', async 
     'POST /a/comments',
     'PUT /a/collaborators/b',
   ])
-    await api.request(route);
+    await (route.startsWith('GET') ? api.read(route) : api.write(route, {}, async () => undefined));
   expect(waits()).toEqual([0, 1, 3, 6]);
 });
 
 it.each([
-  [502, [1, 4, 9, 16, 25]],
-  [404, []],
-])('tries again after status %i in %j seconds', async (status, seconds) => {
-  const api = await apiOf((_, response) => response.writeHead(status).end('{}'));
-  await expect(api.request('GET /a')).rejects.toThrow(`status ${status}`);
-  expect(waits()).toEqual(seconds);
+  [502, 6],
+  [404, 1],
+])('sends a read that gets status %i %i times', async (status, count) => {
+  const listener = vi.fn((_, response) => response.writeHead(status).end('{}'));
+  const api = await apiOf(listener, { secondMs: 0 });
+  await expect(api.read('GET /a')).rejects.toThrow(`status ${status}`);
+  expect(listener).toHaveBeenCalledTimes(count);
+});
+
+it.each(['POST', 'PUT', 'PATCH', 'DELETE'])('repeats a %s only if it has not arrived', async (method) => {
+  const listener = vi.fn((_, response) => response.writeHead(502).end('{}'));
+  const api = await apiOf(listener, { secondMs: 0 });
+  const find = async () => (listener.mock.calls.length === 2 ? 'found' : undefined);
+  expect(await api.write(`${method} /a`, {}, find)).toBe('found');
+  expect(listener).toHaveBeenCalledTimes(2);
 });
 
 it('waits longer and longer at a secondary limit, and stops after an hour', async () => {
   vi.spyOn(console, 'log').mockImplementation(() => {});
   const api = await apiOf((_, response) => response.writeHead(403).end('{"message":"secondary rate limit"}'));
-  await expect(api.request('GET /a')).rejects.toThrow('rate limit lasts more than an hour');
+  await expect(api.read('GET /a')).rejects.toThrow('rate limit lasts more than an hour');
   expect(waits()).toEqual([60, 120, 240, 480, 600, 600, 600, 600, 600]);
 });
 
 it('does not take a reply that breaks off for an empty list', async () => {
   let count = 0;
-  const api = await apiOf((_, response) =>
-    count++ === 0 ? response.write('[1,', () => response.destroy()) : response.end('[1,2]'),
+  const api = await apiOf(
+    (_, response) =>
+      count++ === 0 ? response.write('[1,', () => response.destroy()) : response.end('[1,2]'),
+    { secondMs: 0 },
   );
   expect(await api.list(z.int(), 'GET /a', {})).toEqual([1, 2]);
 });
@@ -67,7 +79,7 @@ it('unpacks a reply', async () => {
   const api = await apiOf((_, response) =>
     response.setHeader('content-encoding', 'gzip').end(gzipSync('["å"]')),
   );
-  expect((await api.request('GET /a')).data).toEqual(['å']);
+  expect((await api.read('GET /a')).data).toEqual(['å']);
 });
 
 it('follows a redirect, with the token only on the same host', async () => {
@@ -78,6 +90,6 @@ it('follows a redirect, with the token only on the same host', async () => {
       ? response.writeHead(301, { location: locations[request.url] }).end()
       : echo(request, response),
   );
-  expect((await api.request('GET /near')).data).toEqual(['token made-up']);
-  expect((await api.request('GET /far')).data).toEqual([null]);
+  expect((await api.read('GET /near')).data).toEqual(['token made-up']);
+  expect((await api.read('GET /far')).data).toEqual([null]);
 });

@@ -159,7 +159,7 @@ it("waits before it exceeds GitHub's hourly limit for new content", async () => 
     secondMs: 0.001,
     maxCreatedPerHour: 2,
   });
-  const create = () => api.create(`POST ${ISSUES}`, { title: 'a', body: 'b' }, async () => undefined);
+  const create = () => api.write(`POST ${ISSUES}`, { title: 'a', body: 'b' }, async () => undefined);
   await create();
   await create();
   expect(console.log).not.toHaveBeenCalled();

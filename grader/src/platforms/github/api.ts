@@ -4,7 +4,8 @@ import { paginateRest } from '@octokit/plugin-paginate-rest';
 import { RequestError } from '@octokit/request-error';
 import * as z from 'zod';
 import { UsageError } from '../../usage-error.ts';
-import { type Request, type Send, senderFor, type Variables } from './network.ts';
+import { type Request, type Send, senderFor, type Variables } from '../transport/network.ts';
+import { writeOnce } from '../transport/retries.ts';
 import { withStoredAnswers } from './stored-answers.ts';
 
 export interface ApiOptions {
@@ -47,9 +48,6 @@ export async function unless<T>(
   }
 }
 
-const MAX_RETRIES = 5;
-/** Errors that would only come again, and rate limits, which have their own waits. */
-const NOT_RETRIED = [400, 401, 403, 404, 409, 410, 422, 429, 451];
 /** The writes that notify someone. GitHub limits them more than others. */
 const NOTIFYING = /\/(collaborators\/[^/]+|issues|comments)$/;
 /** GitHub's limits last up to an hour. */
@@ -86,14 +84,14 @@ export class Api {
         if (options.method !== 'GET') await this.#pauseBeforeWrite(options.url);
         return send(options);
       };
-      return this.#withinLimits(() => this.#withRetries(attempt, options.request.retries));
+      return this.#withinLimits(attempt);
     });
     this.#octokit.hook.after('request', ({ headers }) => {
       if (headers['content-type']?.startsWith('text/html')) throw unexpectedReply('a web page');
     });
     let configured: Promise<Fetch> | undefined;
     this.#octokit.hook.before('request', async (options) => {
-      configured ??= senderFor(url, variables).then((send) =>
+      configured ??= senderFor(url, variables, { secondMs, followsRedirects: true }).then((send) =>
         asFetch(answers === undefined ? send : withStoredAnswers(send, answers, token)),
       );
       options.request = { ...options.request, fetch: await configured, log: SILENT };
@@ -110,29 +108,27 @@ export class Api {
     return parseReply(z.array(item), await all.catch((error: unknown) => this.#fail(error, parameters)));
   }
 
-  /** A request that does no harm if it arrives twice. */
-  request(route: string, parameters: object = {}): Promise<Answer> {
+  read(route: `GET ${string}`, parameters: object = {}): Promise<Answer> {
     return this.#octokit
       .request(route, { ...parameters })
       .catch((error: unknown) => this.#fail(error, parameters));
   }
 
-  /** Creates something once. GitHub may have stored it despite a server error, so `find` looks for it before each retry. */
-  async create(route: string, parameters: object, find: () => Promise<unknown>): Promise<unknown> {
-    for (let attempt = 1; ; attempt++) {
-      await this.#waitForQuota();
+  /** GitHub may have stored a write despite a server error, so `find` looks for its result before each retry. */
+  write(route: string, parameters: object, find: () => Promise<unknown>): Promise<unknown> {
+    const isCreating = route.startsWith('POST ');
+    const send = async (): Promise<unknown> => {
+      if (isCreating) await this.#waitForQuota();
       try {
-        return (await this.#octokit.request(route, { ...parameters, request: { retries: 0 } })).data;
-      } catch (error) {
-        if (!(error instanceof RequestError) || error.status < 500 || attempt > MAX_RETRIES)
-          this.#fail(error, parameters);
+        return (await this.#octokit.request(route, { ...parameters })).data;
       } finally {
-        this.#createdAt.push(performance.now());
+        if (isCreating) this.#createdAt.push(performance.now());
       }
-      await sleep(attempt ** 2 * this.#secondMs);
-      const found = await find();
-      if (found !== undefined) return found;
-    }
+    };
+    const isUncertain = (error: Error): boolean => error instanceof RequestError && error.status >= 500;
+    return writeOnce({ send, find, isUncertain }, this.#secondMs).catch((error: unknown) =>
+      this.#fail(error, parameters),
+    );
   }
 
   /** Lasting server errors in a few repositories stop only these. In more of them, they are an outage. */
@@ -149,19 +145,6 @@ export class Api {
     next.write = at + this.#secondMs;
     if (isNotifying) next.notification = at + 3 * this.#secondMs;
     await sleep(Math.max(0, Math.ceil(at - performance.now())));
-  }
-
-  async #withRetries<T>(send: () => Promise<T>, retries: number = MAX_RETRIES): Promise<T> {
-    for (let attempt = 1; ; attempt++) {
-      try {
-        return await send();
-      } catch (error) {
-        const mayPass =
-          error instanceof RequestError && error.status >= 400 && !NOT_RETRIED.includes(error.status);
-        if (!mayPass || attempt > retries) throw error;
-      }
-      await sleep(attempt ** 2 * this.#secondMs);
-    }
   }
 
   async #withinLimits<T>(send: () => Promise<T>): Promise<T> {
@@ -199,8 +182,8 @@ type Fetch = (url: string, request: Request) => Promise<Response>;
 /** The form in which Octokit takes a transport. */
 function asFetch(send: Send): Fetch {
   return async (url, request) => {
-    const { status, headers, text } = await send(url, request);
-    const response = new Response(text === '' ? null : text, { status, headers });
+    const { status, headers, body } = await send(url, request);
+    const response = new Response(body.length === 0 ? null : body.toString(), { status, headers });
     // Pagination reads the address, which the constructor doesn't take.
     return Object.defineProperty(response, 'url', { value: url });
   };
@@ -261,7 +244,8 @@ function fail(error: unknown, mayBeOutage: boolean): never {
     throw new UsageError(`${text} Authorize the token for the organization's single sign-on.`);
   const needed = response.headers['x-accepted-github-permissions'];
   const remedy = ` Check the organization's policies and the token's permissions${needed ? ` (${needed})` : ''}.`;
-  throw new Refused([403, 404].includes(status) ? text + remedy : text, status, reason);
+  const advice = status >= 500 ? ' Try again later.' : [403, 404].includes(status) ? remedy : '';
+  throw new Refused(text + advice, status, reason);
 }
 
 interface Answer {

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { toUtc } from '../../files/times.ts';
-import { NameMap } from '../../term/names.ts';
+import { NameMap, sameName } from '../../term/names.ts';
 import { UsageError } from '../../usage-error.ts';
 import { Api, type ApiOptions, parseReply, Refused, unless } from './api.ts';
 
@@ -123,7 +123,7 @@ export class GitHub {
 
   /** What the token can see of an organization's settings, and of itself. */
   async settings(org: string): Promise<Settings> {
-    const found = await unless([403, 404], this.#api.request('GET /orgs/{org}', { org }));
+    const found = await unless([403, 404], this.#api.read('GET /orgs/{org}', { org }));
     const scopes = found?.headers['x-oauth-scopes'];
     return {
       ...Settings.safeParse(found?.data).data,
@@ -133,7 +133,7 @@ export class GitHub {
 
   /** The membership of the token's user. Undefined if the token can't read it. */
   async membership(org: string): Promise<z.infer<typeof Membership> | undefined> {
-    const found = await unless([403, 404], this.#api.request('GET /user/memberships/orgs/{org}', { org }));
+    const found = await unless([403, 404], this.#api.read('GET /user/memberships/orgs/{org}', { org }));
     return Membership.safeParse(found?.data).data;
   }
 
@@ -148,32 +148,32 @@ export class GitHub {
     const find = async () => (await this.repositories(org)).get(name);
     return parseReply(
       Repository,
-      await this.#api.create('POST /orgs/{org}/repos', { org, name, ...settings }, find),
+      await this.#api.write('POST /orgs/{org}/repos', { org, name, ...settings }, find),
     );
   }
 
   /** The repository that has this name, or had it before it was renamed or transferred. */
   async repository(org: string, repo: string): Promise<Repository | undefined> {
-    const found = await unless([404], this.#api.request('GET /repos/{owner}/{repo}', { owner: org, repo }));
+    const found = await unless([404], this.#api.read('GET /repos/{owner}/{repo}', { owner: org, repo }));
     return found && parseReply(Repository, found.data);
   }
 
   /** The account that has this login now. GitHub doesn't redirect earlier logins. */
   async user(login: string): Promise<User | undefined> {
-    const found = await unless([404], this.#api.request('GET /users/{username}', { username: login }));
+    const found = await unless([404], this.#api.read('GET /users/{username}', { username: login }));
     return found && parseReply(User, found.data);
   }
 
   /** The account of the token. An app's token has none. */
   viewer(): Promise<User | undefined> {
-    this.#viewer ??= unless([403, 404], this.#api.request('GET /user')).then(
+    this.#viewer ??= unless([403, 404], this.#api.read('GET /user')).then(
       (found) => User.safeParse(found?.data).data,
     );
     return this.#viewer;
   }
 
   async userById(id: number): Promise<User | undefined> {
-    const found = await unless([404], this.#api.request('GET /user/{account_id}', { account_id: id }));
+    const found = await unless([404], this.#api.read('GET /user/{account_id}', { account_id: id }));
     return found && parseReply(User, found.data);
   }
 
@@ -196,31 +196,35 @@ export class GitHub {
   }
 
   async deleteInvitation(org: string, repo: string, id: number): Promise<void> {
-    await this.#api.request('DELETE /repos/{owner}/{repo}/invitations/{invitation_id}', {
-      owner: org,
-      repo,
-      invitation_id: id,
-    });
+    await this.#api.write(
+      'DELETE /repos/{owner}/{repo}/invitations/{invitation_id}',
+      { owner: org, repo, invitation_id: id },
+      async () => (await this.invitations(org, repo)).every((one) => one.id !== id) || undefined,
+    );
   }
 
   /** Access through a team or the organization stays. */
   async removeCollaborator(org: string, repo: string, login: string): Promise<void> {
-    await this.#api.request('DELETE /repos/{owner}/{repo}/collaborators/{username}', {
-      owner: org,
-      repo,
-      username: login,
-    });
+    await this.#api.write(
+      'DELETE /repos/{owner}/{repo}/collaborators/{username}',
+      { owner: org, repo, username: login },
+      async () =>
+        (await this.collaborators(org, repo)).every((one) => !sameName(one.login, login)) || undefined,
+    );
   }
 
   /** Lets a student push to a repository. Returns false if there is no such account. */
   async invite(org: string, repo: string, login: string): Promise<boolean> {
+    const find = async (): Promise<User | undefined> =>
+      [
+        ...(await this.invitations(org, repo)).flatMap(({ invitee, expired }) =>
+          expired ? [] : (invitee ?? []),
+        ),
+        ...(await this.collaborators(org, repo)).filter(({ permissions }) => permissions?.push !== false),
+      ].find((one) => sameName(one.login, login));
     try {
-      await this.#api.request('PUT /repos/{owner}/{repo}/collaborators/{username}', {
-        owner: org,
-        repo,
-        username: login,
-        permission: 'push',
-      });
+      const access = { owner: org, repo, username: login, permission: 'push' };
+      await this.#api.write('PUT /repos/{owner}/{repo}/collaborators/{username}', access, find);
       return true;
     } catch (error) {
       // GitHub also answers 404 if the token may not invite.
@@ -247,16 +251,16 @@ export class GitHub {
       conditions: { ref_name: { include: ['~DEFAULT_BRANCH'], exclude: [] } },
       rules: [{ type: 'deletion' }, { type: 'non_fast_forward' }],
     };
-    await this.#api.create('POST /repos/{owner}/{repo}/rulesets', ruleset, find);
+    await this.#api.write('POST /repos/{owner}/{repo}/rulesets', ruleset, find);
   }
 
   /** Creates the label of regrade requests, if it is missing. Without it, GitHub ignores the label in the issue template. */
   async createLabel(org: string, repo: string): Promise<void> {
     const target = { owner: org, repo, name: REGRADE };
-    const find = () => unless([404], this.#api.request('GET /repos/{owner}/{repo}/labels/{name}', target));
+    const find = () => unless([404], this.#api.read('GET /repos/{owner}/{repo}/labels/{name}', target));
     if (await find()) return;
     const look = { color: 'd4a72c', description: 'Asks staff to look at a score again' };
-    await this.#api.create('POST /repos/{owner}/{repo}/labels', { ...target, ...look }, find);
+    await this.#api.write('POST /repos/{owner}/{repo}/labels', { ...target, ...look }, find);
   }
 
   /** The issues of a repository, oldest first. */
@@ -276,18 +280,32 @@ export class GitHub {
     assignees: readonly string[],
   ): Promise<Issue> {
     const issue = { owner: org, repo, title, body, assignees };
-    return parseReply(Issue, await this.#api.create('POST /repos/{owner}/{repo}/issues', issue, find));
+    return parseReply(Issue, await this.#api.write('POST /repos/{owner}/{repo}/issues', issue, find));
   }
 
   /** Replaces the assignees. */
   async assignIssue(org: string, repo: string, issue: number, assignees: readonly string[]): Promise<void> {
-    const change = { owner: org, repo, issue_number: issue, assignees };
-    await this.#api.request('PATCH /repos/{owner}/{repo}/issues/{issue_number}', change);
+    await this.#changeIssue(org, repo, issue, { assignees }, (found) =>
+      assignees.every((login) => found.assignees?.some((one) => sameName(one.login, login))),
+    );
   }
 
   async closeIssue(org: string, repo: string, issue: number): Promise<void> {
-    const change = { owner: org, repo, issue_number: issue, state: 'closed' };
-    await this.#api.request('PATCH /repos/{owner}/{repo}/issues/{issue_number}', change);
+    await this.#changeIssue(org, repo, issue, { state: 'closed' }, ({ state }) => state === 'closed');
+  }
+
+  #changeIssue(
+    org: string,
+    repo: string,
+    issue: number,
+    change: object,
+    isChanged: (found: Issue) => boolean,
+  ): Promise<unknown> {
+    return this.#api.write(
+      'PATCH /repos/{owner}/{repo}/issues/{issue_number}',
+      { owner: org, repo, issue_number: issue, ...change },
+      async () => (await this.issues(org, repo, 'all')).find((one) => one.number === issue && isChanged(one)),
+    );
   }
 
   /** After a server error, it is posted again unless it `isPosted`. */
@@ -298,7 +316,7 @@ export class GitHub {
     body: string,
     isPosted: () => Promise<boolean>,
   ): Promise<void> {
-    await this.#api.create(
+    await this.#api.write(
       'POST /repos/{owner}/{repo}/issues/{issue_number}/comments',
       { owner: org, repo, issue_number: issue, body },
       async () => (await isPosted()) || undefined,

@@ -1,7 +1,7 @@
 import { tmpdir } from 'node:os';
 import { git, line } from '../../git.ts';
 import { UsageError } from '../../usage-error.ts';
-import { networkOf, type Variables } from './network.ts';
+import { networkOf, type Variables } from '../transport/network.ts';
 
 /** The first version that reads `GIT_CONFIG_COUNT`. */
 const MIN_GIT = '2.31';

@@ -7,7 +7,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sha256 } from '../../files/hash.ts';
 import { makeFile, writeFile } from '../../files/write.ts';
-import type { Reply, Send } from './network.ts';
+import type { Reply, Send } from '../transport/network.ts';
 
 /** The headers that describe the body, and that a 304 may lack. */
 const KEPT_HEADERS = ['etag', 'link', 'content-type'];
@@ -28,10 +28,12 @@ export function withStoredAnswers(send: Send, folder: string, token: string): Se
 }
 
 /** An ETag covers only the body. So if the last page of a list is full, it stays the same when another page follows it. */
-function canBeConfirmed(url: string, { status, headers, text }: Reply): boolean {
+function canBeConfirmed(url: string, { status, headers, body }: Reply): boolean {
   if (status !== 200 || headers.etag === undefined) return false;
   const pageSize = new URL(url).searchParams.get('per_page');
-  return pageSize === null || headers.link?.includes('rel="next"') || lengthOf(text) < Number(pageSize);
+  return (
+    pageSize === null || headers.link?.includes('rel="next"') || lengthOf(body.toString()) < Number(pageSize)
+  );
 }
 
 /** The number of items on a page, which is a list or has one. NaN for any other text. */
@@ -61,16 +63,18 @@ class StoredAnswers {
   read(url: string): Reply | undefined {
     try {
       const [signature, answer = ''] = readFileSync(this.#pathOf(url), 'utf8').split('\n');
-      return signature === this.#sign(url, answer) ? JSON.parse(answer) : undefined;
+      if (signature !== this.#sign(url, answer)) return undefined;
+      const { status, headers, text } = JSON.parse(answer);
+      return { status, headers, body: Buffer.from(text) };
     } catch {
       return undefined;
     }
   }
 
-  write(url: string, { status, headers: all, text }: Reply): void {
+  write(url: string, { status, headers: all, body }: Reply): void {
     if (!this.#canWrite) return;
     const headers = Object.fromEntries(Object.entries(all).filter(([name]) => KEPT_HEADERS.includes(name)));
-    const answer = JSON.stringify({ status, headers, text });
+    const answer = JSON.stringify({ status, headers, text: body.toString() });
     const gitignore = join(this.#folder, '.gitignore');
     try {
       if (!existsSync(gitignore)) writeFile(gitignore, '*\n');

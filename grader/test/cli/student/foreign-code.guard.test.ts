@@ -105,6 +105,9 @@ it('knows whose code a folder has, and what it could read', () => {
   expect(secretsInReach(ada, LAB)).toBeUndefined();
   vi.stubEnv('GH_TOKEN', 'made-up');
   expect(secretsInReach(ada, LAB)).toBe('$GH_TOKEN');
+  vi.stubEnv('GH_TOKEN', '');
+  vi.stubEnv('CANVAS_TOKEN', 'made-up');
+  expect(secretsInReach(ada, LAB)).toBe('$CANVAS_TOKEN');
   writeTree(root, [['handout.json', '']]);
   expect(secretsInReach(ada, LAB)).toBeUndefined();
 

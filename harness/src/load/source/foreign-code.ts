@@ -10,9 +10,9 @@ export const LEARNERS = '.lab/learn';
 
 const SECRET_VARIABLE = /(^|_)(TOKEN|SECRET|PASSWORD)$|^LAB_SEEDS$/;
 
-/** The variable that has a token for GitHub, if any. */
+/** The variable that has a token for GitHub or Canvas, if any. */
 export function tokenVariable(): string | undefined {
-  return ['GITHUB_TOKEN', 'GH_TOKEN'].find((name) => process.env[name]);
+  return ['GITHUB_TOKEN', 'GH_TOKEN', 'CANVAS_TOKEN'].find((name) => process.env[name]);
 }
 
 /** Keeps secrets from the code that this process and its children run. */

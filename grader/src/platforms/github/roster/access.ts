@@ -19,7 +19,7 @@ import { groupBy } from '../../../term/lookup.ts';
 import { sameName } from '../../../term/names.ts';
 import { printNeed } from '../../../term/status/staff/need.ts';
 import { findAccounts, isEverStudent, studentLogin } from '../accounts.ts';
-import { Refused, unless } from '../api.ts';
+import { Refused } from '../api.ts';
 import { byRepository } from '../by-repository.ts';
 import type { GitHub, Repositories, Repository, User } from '../client.ts';
 import { followRenames } from '../locate.ts';
@@ -119,10 +119,15 @@ async function recordAccess(
   const access: RepositoryAccess[] = [];
   const searches: Search[] = [];
   const unread: string[] = [];
+  let advice = 'The token needs the permission Administration, or the scope `read:org`.';
   for (const repository of listed) {
     const { name, id } = repository;
     const [old] = storedOf(repository);
-    const found = await unless('any', holdersOf(github, org, book, name, old?.holders ?? []));
+    const found = await holdersOf(github, org, book, name, old?.holders ?? []).catch((error: unknown) => {
+      if (!(error instanceof Refused)) throw error;
+      if (error.status !== 403 && error.status !== 404) advice = error.message;
+      return undefined;
+    });
     if (found === undefined) unread.push(name);
     else if (old || !found.isBlank) access.push({ name, id, holders: found.holders, readers: found.readers });
     if (found && old && !old.isUnlisted)
@@ -138,7 +143,7 @@ async function recordAccess(
   if (unread.length > 0)
     printNeed(
       'read-access',
-      `GitHub doesn't show who has access to ${unread[0]}${unread.length > 1 ? ` and ${unread.length - 1} more` : ''}. The token needs the permission Administration, or the scope \`read:org\`.`,
+      `GitHub doesn't show who has access to ${unread[0]}${unread.length > 1 ? ` and ${unread.length - 1} more` : ''}. ${advice}`,
     );
   return unread;
 }

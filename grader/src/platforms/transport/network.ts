@@ -1,8 +1,11 @@
+/** How requests reach GitHub and Canvas. */
+
 import { readFileSync } from 'node:fs';
 import { rootCertificates } from 'node:tls';
 import { gunzipSync } from 'node:zlib';
 import { git } from '../../git.ts';
 import { UsageError } from '../../usage-error.ts';
+import { readAgain } from './retries.ts';
 
 export type Variables = Readonly<Record<string, string | undefined>>;
 
@@ -38,20 +41,31 @@ export function networkOf(url: string, variables: Variables): Network {
 export interface Request {
   readonly method: string;
   readonly headers: Readonly<Record<string, string>>;
-  readonly body?: string | undefined;
+  readonly body?: string | Uint8Array | undefined;
 }
 
 export interface Reply {
   readonly status: number;
   readonly headers: Readonly<Record<string, string>>;
-  readonly text: string;
+  readonly body: Buffer;
 }
 
-/** Follows redirects, without the token if they lead to another host. Throws unless the whole reply arrives. */
+/** Throws unless the whole reply arrives. It repeats a read after an error, but never a write. */
 export type Send = (url: string, request: Request) => Promise<Reply>;
 
+interface SenderOptions {
+  /** The length of a second in ms, for all waits. Shorter in tests. */
+  readonly secondMs: number;
+  /** A redirect to another origin is followed without the token. */
+  readonly followsRedirects: boolean;
+}
+
 /** Sends with the same proxy and certificate authorities as git. Node's `fetch` ignores both, and takes three times as long. */
-export async function senderFor(url: string, variables: Variables): Promise<Send> {
+export async function senderFor(
+  url: string,
+  variables: Variables,
+  { secondMs, followsRedirects }: SenderOptions,
+): Promise<Send> {
   const { env, settings } = networkOf(url, variables);
   const proxy =
     settings['http.proxy'] ?? env.https_proxy ?? env.HTTPS_PROXY ?? env.all_proxy ?? env.ALL_PROXY ?? '';
@@ -66,10 +80,10 @@ export async function senderFor(url: string, variables: Variables): Promise<Send
   const dispatcher = new undici.EnvHttpProxyAgent({
     ...{ httpProxy: '', httpsProxy, noProxy: env.no_proxy ?? env.NO_PROXY ?? '' },
     ...{ connect: tls, requestTls: tls, proxyTls: tls },
-  }).compose(undici.interceptors.redirect({ maxRedirections: MAX_REDIRECTS }));
-  return async (target, { method, headers, body = null }) => {
-    const request = { method, headers: { ...headers, 'accept-encoding': 'gzip' }, body, dispatcher };
-    const reply = await undici.request(target, request);
+  }).compose(undici.interceptors.redirect({ maxRedirections: followsRedirects ? MAX_REDIRECTS : 0 }));
+  const send: Send = async (target, { method, headers, body = null }) => {
+    const all = { 'user-agent': 'distributed-systems-labs', ...headers, 'accept-encoding': 'gzip' };
+    const reply = await undici.request(target, { method, headers: all, body, dispatcher });
     const bytes = Buffer.from(await reply.body.arrayBuffer());
     const isPacked = reply.headers['content-encoding'] === 'gzip' && bytes.length > 0;
     return {
@@ -77,9 +91,11 @@ export async function senderFor(url: string, variables: Variables): Promise<Send
       headers: Object.fromEntries(
         Object.entries(reply.headers).map(([name, value]) => [name, String(value)]),
       ),
-      text: (isPacked ? gunzipSync(bytes) : bytes).toString('utf8'),
+      body: isPacked ? gunzipSync(bytes) : bytes,
     };
   };
+  return (target, request) =>
+    request.method === 'GET' ? readAgain(() => send(target, request), secondMs) : send(target, request);
 }
 
 function readCertificates(path: string): string {
