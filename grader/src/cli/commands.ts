@@ -6,7 +6,7 @@ import { readCourseHere } from '../course/course-here.ts';
 import { parseLabs } from '../course/parse-labs.ts';
 import { UsageError } from '../usage-error.ts';
 import { type Command, command, flag, integer, text } from './parsing/command.ts';
-import { BY, COLUMN, DOWNLOAD, LABS, ORGANIZATION, PRIVATE, SANDBOX } from './parsing/options.ts';
+import { BY, CANVAS, COLUMN, DOWNLOAD, LABS, ORGANIZATION, PRIVATE, SANDBOX } from './parsing/options.ts';
 
 async function policyAt(folder: string | undefined) {
   const { privateFolderAt, readPolicy } = await import('../term/gradebook/gradebook.ts');
@@ -147,11 +147,11 @@ export const GENERAL_COMMANDS: readonly Command[] = [
     name: 'deadline',
     purpose:
       'Staff: brings all grades up to date, on any day. Collects each lab that is due, grades what is new or whose checks changed, shows the changes, asks, releases and publishes.',
-    example: '--canvas ../export.csv',
+    example: '--canvas https://canvas.example/courses/123',
     options: () => ({
       lab: text('Only these labs, such as 3 or 1,2'),
       early: { ...flag("don't wait for the free slip days; before the deadline, it asks"), needs: ['lab'] },
-      canvas: text('Also fill the scores into this gradebook, exported from Canvas'),
+      canvas: text(`${CANVAS.describe}; or an exported gradebook, to fill in the scores`),
       column: COLUMN,
       yes: flag('Release, publish and withdraw access without asking, as under cron'),
       by: BY,
@@ -166,6 +166,7 @@ export const GENERAL_COMMANDS: readonly Command[] = [
       const { deadlineCommand } = await import('./staff/term/deadline.ts');
       const { supervise } = await import('./staff/term/cron/supervise.ts');
       const labs = lab === undefined ? undefined : parseLabs(lab);
+      (await import('./staff/term/canvas.ts')).prepareFolder(options);
       return supervise({ ...options, labs }, (policy, mail) =>
         deadlineCommand(policy, { ...options, labs, mail }),
       );
@@ -174,12 +175,21 @@ export const GENERAL_COMMANDS: readonly Command[] = [
   command({
     name: 'collect',
     purpose:
-      'Staff: fetches the student repositories of a lab from GitHub, or reads a download of Canvas or Moodle, and adds each submission and its time to submissions.csv in the private folder. GitHub requires a token in $GITHUB_TOKEN.',
+      'Staff: fetches the work for a lab from GitHub or Canvas, or reads a download, and adds each submission and its time to submissions.csv in the private folder. The tokens are in $GITHUB_TOKEN and $CANVAS_TOKEN.',
     example: '--org my-course --lab 3',
-    options: () => ({ lab: { ...LABS, demandOption: true }, ...ORGANIZATION, ...DOWNLOAD, private: PRIVATE }),
-    ordinary: ['lab', 'from', 'times', 'downloaded', 'org'],
+    options: () => ({
+      lab: { ...LABS, demandOption: true },
+      canvas: CANVAS,
+      ...ORGANIZATION,
+      ...DOWNLOAD,
+      private: PRIVATE,
+    }),
+    ordinary: ['lab', 'canvas', 'from', 'times', 'downloaded', 'org'],
     run: async ({ lab, ...options }) => {
       const { collectCommand } = await import('./staff/term/collect.ts');
+      const { prepareFolder, requireAddress } = await import('./staff/term/canvas.ts');
+      requireAddress(options.canvas);
+      prepareFolder(options);
       const { course } = await policyAt(options.private);
       return collectCommand(course, { ...options, labs: parseLabs(lab) });
     },

@@ -64,7 +64,7 @@ function labGradeValue(course: Course, { student, grades }: StudentEntry, skippe
   return { kind: 'none' };
 }
 
-function scored(percent: Rational | undefined): PlatformValue {
+export function scored(percent: Rational | undefined): PlatformValue {
   return percent === undefined ? { kind: 'none' } : { kind: 'score', percent };
 }
 

@@ -1,6 +1,7 @@
-/** The rules that hold a score back because of something on GitHub or in a download. */
+/** The rules that hold a score back because of something on GitHub, in Canvas or in a download. */
 
 import { type Rule, setPlatformRules } from '../term/gradebook/gradebook.ts';
+import { missingFromCanvas, otherDueDates, otherGrades } from './canvas/course/cases.ts';
 import { leftOutOfDownload } from './downloads/cases/left-out.ts';
 import {
   changedTimes,
@@ -29,6 +30,9 @@ const RULES: readonly Rule[] = [
   { category: 'anomaly', find: doubtfulUploads },
   { category: 'anomaly', find: leftOutOfDownload },
   { category: 'anomaly', find: worksheetConflicts },
+  { category: 'anomaly', find: missingFromCanvas },
+  { category: 'anomaly', find: otherDueDates },
+  { category: 'anomaly', find: otherGrades, evenIfExempt: true },
   { category: 'blocker', find: competingUploads },
   { category: 'blocker', find: undecidedTimes },
   { category: 'blocker', find: unreadableWork },

@@ -57,6 +57,14 @@ function withStatus(given) {
   ];
   return { ...files, 'uploads.json': JSON.stringify({ ...JSON.parse(files['uploads.json']), statuses }) };
 }
+const inCanvas = (remark) => ({
+  'canvas-course.json': JSON.stringify({
+    address: '',
+    columns: {},
+    declined: [],
+    remarks: [{ lab: 'lab3', login: 'ada', ...remark }],
+  }),
+});
 export const seen = (finding) => ({ ...collected([{ findings: [finding] }]), 'clones/ada/HEAD': '' });
 const released = (scores) => ({
   'releases.jsonl': `${JSON.stringify({ lab: 'lab3', by: 'ta', at: '2020-03-01T10:00:00Z', reveal: false, scores })}\n`,
@@ -291,6 +299,12 @@ export const CASES: Record<string, FileContents> = {
   'missing-extension': withStatus({ extension: VERY_LATE }),
   'other-lateness': withStatus({ secondsLate: { min: 60, max: 60 } }),
   'doubtful-status': withStatus({ state: 'unknown', unknown: 'Withdrawn' }),
+  'not-in-canvas': {
+    ...inCanvas({ isAbsent: true }),
+    'seen.jsonl': `${JSON.stringify({ lab: 'lab3', what: 'canvas', at: VERY_LATE })}\n`,
+  },
+  'earlier-date': { ...result(), ...inCanvas({ due: '2020-02-05T23:59' }) },
+  'canvas-grade': { ...result(), ...inCanvas({ grade: { value: '19', of: '20', at: NOW } }) },
   'draft-upload': uploads({ isDraft: true }),
   'incomplete-upload': uploads({ problem: 'an archive is broken' }),
   'foreign-upload': { ...two, ...uploads({ authors: ['bob'] }) },

@@ -18,6 +18,7 @@ export const ORGANIZATION = {
   org: text('The GitHub organization (default: that of the last command)'),
   names: text('How repositories are named (default: {lab}-{owner})'),
 };
+export const CANVAS = text('The address of the course in Canvas, which the term remembers');
 export const DOWNLOAD = {
   from: text(
     'Instead of GitHub: a folder with one subfolder or zip for each student or group, named by login, student id or group; or a download of Canvas or Moodle',

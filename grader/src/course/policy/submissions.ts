@@ -1,7 +1,7 @@
 import { Temporal } from 'temporal-polyfill';
 
 /** Where the time of a submission comes from. `commit-unverified` is the commit's own date, which can be set to anything. */
-export type TimeSource = 'push' | 'workflow' | 'staff' | 'commit-unverified' | 'none';
+export type TimeSource = 'push' | 'workflow' | 'canvas' | 'staff' | 'commit-unverified' | 'none';
 
 /** A public check showed that the code is unsafe or stuck, so the score is at most `points`. */
 export interface Limit {

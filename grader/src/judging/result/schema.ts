@@ -241,7 +241,7 @@ const Grading = z.object({
   folder: z.string().optional(),
   /** When it was submitted, and where that time comes from. A commit's own date can be set to anything. */
   submittedAt: SubmissionTime.optional(),
-  timeSource: z.enum(['push', 'workflow', 'staff', 'commit-unverified', 'none']),
+  timeSource: z.enum(['push', 'workflow', 'canvas', 'staff', 'commit-unverified', 'none']),
   /** `none`: student code ran without a jail, so the result is unofficial. */
   sandbox: z.enum(['bubblewrap', 'none']),
   /** All seeds of the random checks. Only staff may see the secret ones. */

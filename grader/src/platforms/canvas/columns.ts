@@ -54,10 +54,13 @@ function wantedColumns(labs: Course['labs']): Wanted[] {
   ];
 }
 
+/** An export, or a list of assignments with the names that they have in one. `place` names it in messages. */
+type Assignments = Pick<CanvasExport, 'header' | 'pointsPossible'> & { readonly place?: string };
+
 /** Finds the columns to fill, either in `columns` or by their names. `only` restricts them to these keys. */
 export function findTargets(
   { labs }: Course,
-  { header, pointsPossible }: CanvasExport,
+  { header, pointsPossible, place = 'the export' }: Assignments,
   columns: ReadonlyMap<string, string>,
   only: readonly string[] | undefined,
   skipped: string[],
@@ -81,12 +84,12 @@ export function findTargets(
     if (found === undefined) {
       if (given !== undefined)
         throw new UsageError(
-          `--column: the export has no assignment "${given}". Write its name with the number in parentheses.`,
+          `--column: ${place} has no assignment "${given}". Write its name with the number in parentheses.`,
         );
       const suggestion = assignments.find(({ plainName }) => similar.test(plainName))?.name;
       const hint =
         suggestion === undefined ? '' : `; if it is "${suggestion}", add --column ${key}="${suggestion}"`;
-      skipped.push(`${title}: not in the export${hint}`);
+      skipped.push(`${title}: not in ${place}${hint}`);
       return [];
     }
     const { name, column } = found;

@@ -1,13 +1,12 @@
-import { Rational } from '../../course/policy/rational.ts';
 import { formatCount } from '../../plain-text.ts';
 import type { StudentEntry, Term, WrittenGrade } from '../../term/gradebook/gradebook.ts';
 import { UsageError } from '../../usage-error.ts';
-import { outdatedNotes, type PlatformValue, platformValue, whySkipped } from '../platform-value.ts';
+import { outdatedNotes, platformValue, whySkipped } from '../platform-value.ts';
 import { CanvasChanges, type Cell } from './changes.ts';
 import { findTargets, type Target } from './columns.ts';
 import { readExport } from './export.ts';
 import { matchRows } from './match.ts';
-import { formatScore, isSameValue } from './numbers.ts';
+import { gradeOf, isSameValue } from './numbers.ts';
 
 interface Filled {
   readonly text: string;
@@ -86,7 +85,7 @@ export function fillCanvas(
   const fillCell = (entry: StudentEntry, target: Target): void => {
     const released = platformValue(term.book.course, entry, target.lab, skipped);
     if (released.kind === 'held') return;
-    const value = cellValue(released, target);
+    const value = gradeOf(released, target.pointsPossible);
     const row = rows.get(entry);
     if (row !== undefined) {
       const old = sheet.cell(row, target.column) ?? '';
@@ -144,10 +143,4 @@ function whyNotFilled(value: string | undefined, old: string): string | undefine
     return `no score to write, so ${old === '' ? 'the cell stays empty' : `Canvas keeps ${old}`}`;
   if (value === undefined || value === 'EX') return undefined;
   return 'the cell is N/A; assign it to the student in Canvas, and export again';
-}
-
-/** The value of a cell, with a decimal point. Undefined without a score. */
-function cellValue(value: PlatformValue, { pointsPossible }: Target): string | undefined {
-  if (value.kind === 'score') return formatScore(value.percent.times(pointsPossible).over(Rational.of(100)));
-  return value.kind === 'exempt' ? 'EX' : undefined;
 }

@@ -1,5 +1,6 @@
 import { Rational } from '../../course/policy/rational.ts';
 import { MAX_NUMBER_CHARS } from '../../files/numbers.ts';
+import type { PlatformValue } from '../platform-value.ts';
 
 /** At most two decimals, rounded down, without trailing zeros: `80`, `67.5`. */
 export function formatScore(value: Rational): string {
@@ -32,4 +33,10 @@ export function usesDecimalComma(texts: readonly string[], delimiter: string): b
   const commas = texts.filter((text) => /^(\d{1,3}(\.\d{3})+|\d+),\d{1,2}$/.test(text)).length;
   const points = texts.filter((text) => /^(\d{1,3}(,\d{3})+|\d+)\.\d{1,2}$/.test(text)).length;
   return commas === points ? delimiter === ';' : commas > points;
+}
+
+/** Scaled to the assignment, with a decimal point, or `EX`. Undefined without a score. */
+export function gradeOf(value: PlatformValue, pointsPossible: Rational): string | undefined {
+  if (value.kind === 'score') return formatScore(value.percent.times(pointsPossible).over(Rational.of(100)));
+  return value.kind === 'exempt' ? 'EX' : undefined;
 }

@@ -62,7 +62,11 @@ export function withContents<T>(
   });
 }
 
-export async function readContents(download: Archive, upload: Upload, limits = LIMITS): Promise<Contents> {
+export async function readContents(
+  download: Archive,
+  upload: Pick<Upload, 'platform' | 'files'>,
+  limits = LIMITS,
+): Promise<Contents> {
   const problems = new Set<string>();
   const files: File[] = [];
   const packedHashes: string[] = [];

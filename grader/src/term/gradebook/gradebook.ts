@@ -83,8 +83,15 @@ export { lastSearch, offeredTimes, unmergedBranches } from './facts/book/searche
 export { sourceOf } from './facts/book/source.ts';
 export { OwnerWork } from './facts/book/work.ts';
 export type { Identity, IdentityField } from './facts/people/identity.ts';
+export { nameKey } from './facts/people/identity.ts';
 export { readSectionLines } from './facts/people/roster-history.ts';
-export { EMAIL_COLUMNS, ID_COLUMNS, identifierIn, readTermTable } from './facts/people/student-column.ts';
+export {
+  EMAIL_COLUMNS,
+  ID_COLUMNS,
+  identifierIn,
+  NAME_COLUMNS,
+  readTermTable,
+} from './facts/people/student-column.ts';
 export { isCounting, readDecidedTable, tablesIn } from './facts/records/decided.ts';
 export { meaningCells, OUTSIDER_COLUMNS, SUBMISSION_COLUMNS } from './facts/records/decided-tables.ts';
 export {
@@ -129,9 +136,10 @@ export {
   wayBackToTerm,
 } from './facts/rules/policy.ts';
 export { changeFolder, upgradeFolder } from './facts/store/change.ts';
+export { changeCanvasCourse, recordRemarks } from './facts/store/from-canvas.ts';
 export { forgetRegradeRequest, storeCollected, writeRegradeRequests } from './facts/store/from-github.ts';
 export { drawSeeds, type LabSeeds, readSecrets } from './facts/store/seeds.ts';
-export { isSource, readSeen, recordSeen, type Seen, type Source } from './facts/store/seen.ts';
+export { isFetched, isSource, readSeen, recordSeen, type Seen, type Source } from './facts/store/seen.ts';
 export {
   ADJUSTMENT_COLUMNS,
   adjustmentErrors,
@@ -154,6 +162,12 @@ export {
   rowsOfExam,
 } from './facts/tables/attempts.ts';
 export {
+  CANVAS_FILE,
+  type CanvasRemark,
+  hasCanvasCourse,
+  readCanvasCourse,
+} from './facts/tables/canvas-course.ts';
+export {
   type Account,
   type Holder,
   isSameRepository,
@@ -164,9 +178,9 @@ export {
   readCollected,
   type Search,
 } from './facts/tables/collected.ts';
-export { readGroups } from './facts/tables/groups.ts';
+export { readGroups, seemsNoGroup } from './facts/tables/groups.ts';
 export { formatMark, partField, partNames } from './facts/tables/marks.ts';
-export { type Owner, withoutGroup } from './facts/tables/owners.ts';
+export { isGroupLab, type Owner, withoutGroup } from './facts/tables/owners.ts';
 export { compareRows, isFromPlatform, pushHistory } from './facts/tables/push-history.ts';
 export {
   isSameRequest,
@@ -204,8 +218,8 @@ export { type LogLine, readLog } from './facts/upgrade/decision-log.ts';
 export { COURSE_ID_FILE, newCourseIdText, readCourseId } from './folder/course-id.ts';
 export { PrivateFolderError, requireValid } from './folder/folder-errors.ts';
 export { FORMAT, isArchive } from './folder/folder-format.ts';
-export { deletePath } from './folder/journal.ts';
-export { outsideRepository, privateFolderAt, privateFolderPath } from './folder/location.ts';
+export { deletePath, movePath } from './folder/journal.ts';
+export { hasRoster, outsideRepository, privateFolderAt, privateFolderPath } from './folder/location.ts';
 export { misnamedAdvice } from './folder/misnamed-files.ts';
 export {
   amendReport,
@@ -219,7 +233,7 @@ export { type PacketName, packetId, packetPath } from './folder/packet-files.ts'
 export { SYNTHETIC_MARKER } from './folder/term-record.ts';
 export { watchInputs } from './folder/version.ts';
 // Derive: scores, and until when they can change.
-export { awaitedBy } from './grades/age/awaited.ts';
+export { awaitedBy, isBehindCanvas } from './grades/age/awaited.ts';
 export { downloadsOf, leftOutAt, neededAfter, noteOfRow, waitsForDownload } from './grades/age/downloads.ts';
 export { earlyQuestion, earlyUntil, waitsForOwnDays, waitText, withoutWait } from './grades/age/early.ts';
 export {

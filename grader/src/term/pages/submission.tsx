@@ -40,6 +40,7 @@ import { NeedsAttention, Notes } from './needs-attention.tsx';
 import { PointsTable } from './points-table.tsx';
 
 const TIME_SOURCES: Readonly<Record<TimeSource, string>> = {
+  canvas: 'Canvas',
   push: 'the push',
   workflow: 'the workflow run',
   staff: 'staff',

@@ -15,6 +15,7 @@ import {
   meaningCells,
   type OwnerWork,
   partField,
+  readCanvasCourse,
   readLog,
   readSectionLines,
   readSeen,
@@ -58,6 +59,7 @@ export function personJson(book: Book, login: string): string {
       .map((found) => ({ ...found, text: found.textForStudent ?? found.text })),
   });
   const { uploads, recipients, statuses } = readUploads(book.folder);
+  const canvas = readCanvasCourse(book.folder);
   const isOwn = (name: string): boolean => book.enrollment.byLogin.get(name) === student;
   // The log and the releases know only logins. If this one was another student's, they may have her reasons.
   const isReused = book.enrollment.ids.wasAnothers(student.login);
@@ -120,6 +122,10 @@ export function personJson(book: Book, login: string): string {
     canvasGrades: readWritten(book.folder)
       .filter((one) => isOwn(one.login))
       .map(({ at, assignment, lab, value }) => ({ at, assignment, lab, value })),
+    canvasCourse: canvas && {
+      remarks: canvas.remarks.filter((one) => isOwn(one.login)),
+      declined: canvas.declined.filter((one) => isOwn(one.login)),
+    },
     moodleStatuses: statuses?.filter((one) => isOwn(one.login)),
     labs: own.map(({ lab, owner, submissions, graded, ungraded }) => ({
       lab,

@@ -59,10 +59,6 @@ export class Agenda {
     );
   }
 
-  toCollect(): Step[] {
-    return this.labs.map((lab) => stepOf('collect', lab));
-  }
-
   toWithdraw(book: Book): Withdrawal[] {
     return toWithdraw(book).filter((step) => this.#includes(step));
   }

@@ -19,7 +19,9 @@ import {
   editedRules,
   firstDueAt,
   freeUntil,
+  hasCanvasCourse,
   isArchive,
+  isBehindCanvas,
   isUnderway,
   knowsItsAge,
   type LabEntry,
@@ -51,6 +53,8 @@ export interface TermFacts {
   readonly timeZone: string;
   readonly isArchive: boolean;
   readonly usesGitHub: boolean;
+  /** The term has a course in Canvas, for its work or only for its grades. */
+  readonly usesCanvas: boolean;
   /** Work that isn't on GitHub comes in plain folders, unless the term has a download of Canvas or Moodle. */
   readonly usesFolders: boolean;
   readonly hasEarlyVerdict: boolean;
@@ -153,6 +157,7 @@ function termFacts(term: Term): TermFacts {
     isArchive: isArchive(folder),
     usesGitHub:
       existsSync(join(folder, 'github.json')) || labs.some(({ sources }) => sources.includes('github')),
+    usesCanvas: hasCanvasCourse(folder),
     usesFolders: platformsOf(course, folder).every((one) => one !== 'Canvas' && one !== 'Moodle'),
     hasEarlyVerdict: course.earlyVerdict === true,
     hasWarnings: book.warnings().length > 0,
@@ -252,9 +257,10 @@ function entryFacts(book: Book, one: StudentLabEntry, undelivered: Undelivered):
     awaited,
     hasWork: work.pushes.length + work.graded.length > 0,
     hasFailedFetch:
-      knowsItsAge(book) &&
-      search?.repository !== undefined &&
-      search.findings.some(({ kind }) => kind === 'unfetchable' || kind === 'missing-repository'),
+      (awaited?.source === 'canvas' && isBehindCanvas(book, one)) ||
+      (knowsItsAge(book) &&
+        search?.repository !== undefined &&
+        search.findings.some(({ kind }) => kind === 'unfetchable' || kind === 'missing-repository')),
     failedTasks: failedTasks(book, work.lab, work.owner),
     isUngraded: forStaff.length < findings.length,
     canGrade: findings.some(({ remedies }) =>

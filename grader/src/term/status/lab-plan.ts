@@ -1,6 +1,6 @@
 /** The steps that one lab still needs. */
 
-import { earlyUntil, type Unseen } from '../gradebook/gradebook.ts';
+import { earlyUntil, isFetched, type Unseen } from '../gradebook/gradebook.ts';
 import type { EntryFacts, LabFacts, TermFacts } from './facts.ts';
 import { endOfDay } from './next-step.ts';
 import type { Step, Task } from './step.ts';
@@ -26,7 +26,7 @@ export function labSteps(
   const toUpdate = lab.dueAt < term.now ? [...toFetch(term, lab, behind), ...toGrade(term, lab)] : [];
   if (lab.waitsForRules) return toUpdate.sort(byUrgency);
   const lacking = behind.filter(
-    (one) => one.awaited.source !== 'github' && !one.isReleased && !one.isHeldBack,
+    (one) => !isFetched(one.awaited.source) && !one.isReleased && !one.isHeldBack,
   );
   const lacksWork = lacking.length > 0;
   const isEarly = isEarlyIn(term, lab);
@@ -73,7 +73,7 @@ export function lookedAt({ seenAt, leftOutAt }: Unseen): number {
 function behindIn(term: TermFacts, lab: LabFacts): Waiting[] {
   const yesterday = endOfDay(term.now, term.timeZone, -1);
   return waitingIn(lab).filter((one) => {
-    const isDaily = one.awaited.source === 'github' && isWatched(term, one);
+    const isDaily = isFetched(one.awaited.source) && isWatched(term, one);
     const moments = [...checkpointsOf(term, one), ...(isDaily ? [yesterday] : [])];
     return moments.some((at) => lookedAt(one.awaited) <= at && at < term.now);
   });
@@ -97,11 +97,11 @@ export function isRepairing(term: TermFacts, one: EntryFacts): boolean {
 /** Whether work that comes today needs an answer tomorrow. A download takes an assistant's time, so only a repair is worth a daily one. */
 export function isWatched(term: TermFacts, one: EntryFacts): boolean {
   const isLate = one.dueAt < term.now && term.now <= (one.awaited?.until ?? 0);
-  return isRepairing(term, one) || (isLate && term.hasEarlyVerdict && one.awaited?.source === 'github');
+  return isRepairing(term, one) || (isLate && term.hasEarlyVerdict && isFetched(one.awaited?.source));
 }
 
 function isAllOnGitHub({ usesGitHub, labs }: TermFacts): boolean {
-  return usesGitHub && labs.every((one) => one.sources[0] !== 'download');
+  return usesGitHub && labs.every((one) => (one.sources[0] ?? 'github') === 'github');
 }
 
 /** Only GitHub shows whether students have a lab. */
@@ -115,7 +115,7 @@ function checkpointsOf(term: TermFacts, one: EntryFacts): readonly number[] {
 
 /** While work is accepted, a fetch that fails is simply repeated by the next run. */
 function toFetch({ now }: TermFacts, lab: LabFacts, behind: readonly Waiting[]): Step[] {
-  const own = behind.filter(({ awaited }) => awaited.source === 'github');
+  const own = behind.filter(({ awaited }) => isFetched(awaited.source));
   if (own.some((one) => !one.hasFailedFetch))
     return stepsFor('collect', { ...lab, entries: own }, () => true);
   const closed = own.filter(({ awaited }) => awaited.until < now);
@@ -135,20 +135,20 @@ function toGrade(term: TermFacts, lab: LabFacts): Step[] {
 
 /** A download takes an assistant's time, so after the one for the verdicts, another is required only before a release, and at the end. */
 function toDownload(term: TermFacts, lab: LabFacts, behind: readonly Waiting[], lacksWork: boolean): Step[] {
-  const own = behind.filter(({ awaited }) => awaited.source !== 'github');
+  const own = behind.filter(({ awaited }) => !isFetched(awaited.source));
   const isClosed = own.some(({ awaited }) => awaited.until < term.now);
   if (!isClosed && !lacksWork) return [];
   if (lab.sources.length === 0) return stepsFor('find-work', lab, (one) => one.awaited !== undefined);
   return [stepOf(isClosed ? 'download-last' : 'download', lab.lab, own)];
 }
 
-function lacksSource({ usesGitHub, labs }: TermFacts): boolean {
-  return !usesGitHub && labs.every(({ isHandedOut }) => !isHandedOut);
+function lacksSource({ usesGitHub, usesCanvas, labs }: TermFacts): boolean {
+  return !usesGitHub && !usesCanvas && labs.every(({ isHandedOut }) => !isHandedOut);
 }
 
 /** False if staff enter all work by hand. */
-function hasSource({ usesGitHub, labs }: TermFacts): boolean {
-  return usesGitHub || labs.some(({ sources }) => sources.length > 0);
+function hasSource({ usesGitHub, usesCanvas, labs }: TermFacts): boolean {
+  return usesGitHub || usesCanvas || labs.some(({ sources }) => sources.length > 0);
 }
 
 /** Verdicts can't wait for the release, so a lab's source is needed right after its deadline. */

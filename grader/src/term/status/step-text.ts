@@ -3,7 +3,7 @@
 import { labNumber } from '../../course/policy/lab-id.ts';
 import { quote } from '../../course/shell-text.ts';
 import { formatCount } from '../../plain-text.ts';
-import { formatChange } from '../gradebook/gradebook.ts';
+import { formatChange, isFetched } from '../gradebook/gradebook.ts';
 import type { LabFacts, TermFacts } from './facts.ts';
 import { lacksRepositories } from './lab-plan.ts';
 import type { NextStep } from './next-step.ts';
@@ -19,7 +19,7 @@ const NAME_THEIR_LABS: readonly Task[] = ['watch', 'unblock', 'form-groups', 'ha
 export function describeJob(term: TermFacts, job: Job): NextStep {
   const [step] = job;
   const labs = labsOf(term, job);
-  const text = step.hasFailed ? failureText(job) : taskText(term, job);
+  const text = step.hasFailed ? failureText(term, job) : taskText(term, job);
   return {
     steps: job,
     kind: step.hasFailed && !isSearch(step) ? 'decide' : kindOf(step),
@@ -126,10 +126,13 @@ export function taskText(term: TermFacts, job: Job): string {
   }
 }
 
-function failureText(job: Job): string {
+function failureText(term: TermFacts, job: Job): string {
   const [step] = job;
   const names = someNames([...new Set(job.flatMap(({ owners }) => owners))]);
-  if (isSearch(step)) return 'say where the work is, because no repository was found';
+  if (isSearch(step))
+    return `say where the work is, because ${term.usesGitHub || !term.usesCanvas ? 'no repository was found' : 'Canvas has no upload'}`;
+  if (step.task === 'fetch-again' && labsOf(term, job).every(({ sources }) => sources.join() === 'canvas'))
+    return `look for ${names} in Canvas, or say that no more work will come`;
   if (step.task === 'fetch-again')
     return `restore access to the repository of ${names}, or say that no more work will come`;
   return `fix the error that the last run printed when it tried to ${step.task} for ${names}`;
@@ -175,7 +178,7 @@ function commandsFor(term: TermFacts, step: Step, labs: readonly LabFacts[]): Co
     case 'watch': {
       const downloads = withDownloads(
         term,
-        labs.filter(({ sources }) => !sources.includes('github')),
+        labs.filter(({ sources }) => !sources.some(isFetched)),
       );
       return downloads.length < labs.length ? [DEADLINE, ...downloads] : downloads;
     }
@@ -199,14 +202,15 @@ function commandsFor(term: TermFacts, step: Step, labs: readonly LabFacts[]): Co
 /** Brings the work that has come by the end of a wait. A lab without a source is expected where the others came from. */
 function collectCommands(term: TermFacts, labs: readonly LabFacts[]): Command[] {
   const downloads = labs.filter(({ sources, isUnderway }) =>
-    sources.length === 0 ? !term.usesGitHub && !isUnderway : !sources.includes('github'),
+    sources.length === 0 ? !term.usesGitHub && !term.usesCanvas && !isUnderway : !sources.some(isFetched),
   );
   if (downloads.length < labs.length) return [DEADLINE, ...withDownloads(term, downloads)];
   const isUnknown = !term.usesGitHub && term.labs.every(({ sources }) => sources.length === 0);
   return [...(isUnknown ? [CONNECT] : []), ...withDownloads(term, downloads)];
 }
 
-function searchCommands({ labs }: TermFacts, { hasFailed }: Step): Command[] {
+function searchCommands({ labs, usesGitHub, usesCanvas }: TermFacts, { hasFailed }: Step): Command[] {
+  if (usesCanvas && !usesGitHub) return hasFailed ? [] : [DEADLINE];
   if (hasFailed) return [['deadline', '--org NAME --names PATTERN']];
   const sources = labs.flatMap((one) => one.sources);
   if (sources.length === 0) return [CONNECT];
@@ -216,7 +220,8 @@ function searchCommands({ labs }: TermFacts, { hasFailed }: Step): Command[] {
 function handOutCommands(term: TermFacts, lab: LabFacts): Command[] {
   const create: Command = ['repositories', `create ${term.usesGitHub ? '' : '--org NAME '}${labOption(lab)}`];
   if (lacksRepositories(term, lab)) return [create];
-  const mayUseGitHub = term.usesGitHub || term.labs.every(({ sources }) => sources.length === 0);
+  const mayUseGitHub =
+    term.usesGitHub || (!term.usesCanvas && term.labs.every(({ sources }) => sources.length === 0));
   const earlier = term.labs.filter(({ dueAt }) => dueAt < lab.dueAt);
   // Labs that are due together are handed out by one command each, and only the first of these makes the folder.
   const first = term.labs.find(({ dueAt }) => dueAt === lab.dueAt);

@@ -64,7 +64,7 @@ async function fetchEarlyWork(book: Book, name: string, lab: string): Promise<vo
   const { owner, members } = subjectsOf(book, { name, lab }).work;
   if (!needsApproval(course, lab) || members.every((login) => isDueFor(book, login, lab))) return;
   const organization = rememberedOrganization(folder);
-  if (organization === undefined || sourcesOf(book, lab)[0] === 'download') return;
+  if (organization === undefined || (sourcesOf(book, lab)[0] ?? 'github') !== 'github') return;
   const { collectSubmissions } = await import('../../../platforms/github/collect.ts');
   const { batch } = await import('../../../term/grading/batch.ts');
   const { rowsToGrade } = await import('../../../term/grading/outdated.ts');

@@ -2,13 +2,16 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { outputFile } from '../../../course/output-file.ts';
 import type { Course } from '../../../course/policy/course.ts';
 import { readInput } from '../../../files/limits.ts';
+import { makeFolder } from '../../../files/write.ts';
 import { formatCount, plainText } from '../../../plain-text.ts';
+import { isAddress, parseAddress, tokenIn } from '../../../platforms/canvas/api/address.ts';
 import { findTargets } from '../../../platforms/canvas/columns.ts';
 import { isFilledExport, readExport } from '../../../platforms/canvas/export.ts';
 import { fillCanvas } from '../../../platforms/canvas/fill.ts';
 import {
   changeFolder,
   EXPORTS,
+  hasCanvasCourse,
   isArchive,
   outsideRepository,
   privateFolderPath,
@@ -35,8 +38,7 @@ export interface CanvasFile {
 }
 
 export function openCanvas({ file, out: to, ...named }: CanvasOptions): CanvasFile {
-  const [column = [], only] = [withLabIds(named.column), withLabIds(named.only)];
-  const columns = new Map(column.map(parseColumn));
+  const [columns, only] = [parseColumns(named.column), withLabIds(named.only)];
   const bytes = readInput(file, 'table');
   const out = outsideRepository(to ?? filledPath(file, privateFolderPath(named.private)));
   const output = outputFile(out, (old) => !old.equals(bytes) && isFilledExport(old));
@@ -103,12 +105,14 @@ export function canvasForDeadline(
   course: Course,
   labs: readonly string[],
 ): CanvasFile | undefined {
+  if (isAddress(file)) return undefined;
   if (file !== undefined) {
     const canvas = openCanvas({ file, private: folder, column, only: [...labs, 'labs'] });
     canvas.check(course);
     return canvas;
   }
-  if (column !== undefined) throw new UsageError('--column requires --canvas.');
+  if (column !== undefined && !hasCanvasCourse(privateFolderPath(folder)))
+    throw new UsageError('--column requires --canvas.');
   return undefined;
 }
 
@@ -118,9 +122,33 @@ function filledPath(file: string, folder: string): string {
   return join(folder, dirname(resolve(file)) === folder ? '' : EXPORTS, name);
 }
 
+/** The values of `--column`, by lab. */
+export function parseColumns(given: readonly string[] | undefined): Map<string, string> {
+  return new Map(withLabIds(given)?.map(parseColumn));
+}
+
 function parseColumn(given: string): [string, string] {
   const match = /^(lab[1-9]\d{0,2}|labs)=(.+)$/.exec(given);
   if (match === null)
     throw new UsageError(`--column requires a lab and a column, such as lab3="Lab 3 (123)", not "${given}".`);
   return [match[1] ?? '', match[2] ?? ''];
+}
+
+/** A term on Canvas needs no files of staff, so its first command creates the default private folder. */
+export function prepareFolder({
+  canvas,
+  private: named,
+}: {
+  readonly canvas?: string | undefined;
+  readonly private?: string | undefined;
+}): void {
+  if (!isAddress(canvas)) return;
+  parseAddress(canvas);
+  tokenIn(process.env);
+  makeFolder(privateFolderPath(named));
+}
+
+/** For the commands that take no export. */
+export function requireAddress(canvas: string | undefined): void {
+  if (canvas !== undefined) parseAddress(canvas);
 }

@@ -26,6 +26,7 @@ import {
 import { unlessInvalid } from '../../../usage-error.ts';
 import { askInTerminal, askLine } from '../ask.ts';
 import { printAttention } from './attention.ts';
+import { Platforms } from './platforms.ts';
 
 /** The options of `npm run collect`. */
 interface CollectOptions extends OrganizationOptions {
@@ -33,6 +34,7 @@ interface CollectOptions extends OrganizationOptions {
   readonly from?: string | undefined;
   readonly times?: string | undefined;
   readonly downloaded?: string | undefined;
+  readonly canvas?: string | undefined;
   readonly private?: string | undefined;
 }
 
@@ -48,7 +50,13 @@ export async function collectCommand(
   requireListed(options.labs, course);
   const { from } = options;
   let needsReview: boolean;
-  if (from === undefined) {
+  const platforms = new Platforms(folder, options, variables);
+  if (platforms.usesCanvas) {
+    const hasDifferences = await platforms.syncPeople(course, askInTerminal);
+    const before = openBook(folder, course, { withChoices: false });
+    const ids = labs.map(({ manifest }) => manifest.id);
+    needsReview = (await platforms.collect(before, ids, askInTerminal)) || hasDifferences;
+  } else if (from === undefined) {
     const access = connect(variables, { folder });
     const organization = findOrganization(folder, options);
     const repositories = await access.github.repositories(organization.organization);

@@ -1,5 +1,6 @@
 import { now } from '../../../files/times.ts';
 import { perform, privateFolderAt, type Step } from '../../../term/gradebook/gradebook.ts';
+import { UsageError } from '../../../usage-error.ts';
 import { type Command, command, flag, text } from '../../parsing/command.ts';
 import { BY, LAB, labId, nameOf, PRIVATE } from '../../parsing/options.ts';
 import { BASIS, decideAndPrint, printOpenCases } from './decision.ts';
@@ -9,7 +10,7 @@ export const CONFIRM_COMMAND: Command = command({
   purpose: 'Confirms that a score is right as it is, such as "no submission" if a repository is missing.',
   example: '--student ada --lab 3 --reason "she did not take part"',
   options: () => ({
-    student: { ...text('Login, student id, or name of a group'), demandOption: true },
+    student: text('Login, student id, or name of a group (default with --finding: all who have it)'),
     lab: { ...LAB, demandOption: true },
     reason: { ...text('The reason'), demandOption: true },
     finding: text('Only this finding, as it is printed (default: all of the lab)'),
@@ -19,19 +20,20 @@ export const CONFIRM_COMMAND: Command = command({
     private: PRIVATE,
   }),
   ordinary: ['student', 'lab', 'reason'],
-  run: ({ student, lab: number, reason, finding, remove, basis, by, private: named }) => {
+  run: ({ student = '', lab: number, reason, finding, remove, basis, by, private: named }) => {
+    if (student === '' && (finding === undefined || remove)) throw new UsageError('--student is missing.');
     const folder = privateFolderAt(named);
     const lab = labId(number);
     const step: Step = {
-      type: 'confirm',
+      type: student === '' ? 'confirm-all' : 'confirm',
       lab,
       name: student,
       values: { reason, finding, basis, remove: remove ? 'yes' : undefined },
     };
     const author = { by: nameOf(by), at: now() };
-    const whyNothing = `${student} has nothing to ${remove ? 'take back' : 'confirm'} in ${lab}`;
+    const whyNothing = `${student || 'the class'} has nothing to ${remove ? 'take back' : 'confirm'} in ${lab}`;
     const { book } = decideAndPrint(folder, step, (read) => perform(folder, read, step, author), whyNothing);
-    printOpenCases(book, step, { private: named, by });
+    if (student !== '') printOpenCases(book, step, { private: named, by });
     return 0;
   },
 });

@@ -23,6 +23,7 @@ const WORDS = {
   choice: ['choose', 'commit', 'reason', 'remove'],
   time: ['time', 'commit', 'at'],
   'moodle-times': ['moodle-times'],
+  'canvas-date': ['canvas-date', 'until'],
   submission: ['submission', 'repository', 'commit', 'at'],
   repository: ['repository', 'repository', 'remove'],
   rename: ['rename', 'old', 'new'],
@@ -46,7 +47,7 @@ export const ENTER_COMMAND: Command = command({
     },
     student: text('Login, student id, or name of a group'),
     lab: LAB,
-    until: text('extension: the new deadline, in the time zone of the course'),
+    until: text('extension, canvas-date: the new deadline, in the time zone of the course'),
     days: text(
       "extension: instead, so many days after the student's own deadline; without --lab, in each lab from today on",
     ),

@@ -3,7 +3,11 @@ import { join } from 'node:path';
 import type { Lab } from '../../../course/catalogue.ts';
 import { readLabOf } from '../../../course/catalogue.ts';
 import { commandLine } from '../../../course/command-line.ts';
+import type { DatedCourse } from '../../../course/policy/course.ts';
 import { labNumber } from '../../../course/policy/lab-id.ts';
+import { now } from '../../../files/times.ts';
+import { isAddress } from '../../../platforms/canvas/api/address.ts';
+import type { CanvasCourse } from '../../../platforms/canvas/course/course.ts';
 import { collectDownload } from '../../../platforms/downloads/collect.ts';
 import { publishToFolder } from '../../../platforms/downloads/publish.ts';
 import type { Repositories } from '../../../platforms/github/client.ts';
@@ -15,12 +19,15 @@ import { publishLabs } from '../../../platforms/github/publish.ts';
 import { reviewAccess, withdrawAccess } from '../../../platforms/github/roster/access.ts';
 import { ofThisTerm } from '../../../platforms/github/tenure.ts';
 import { reportPublic } from '../../../platforms/github/visibility.ts';
+import type { Variables } from '../../../platforms/transport/network.ts';
 import {
   type Book,
+  hasCanvasCourse,
   hasRepository,
   isUnderway,
   type OwnerEntry,
   type OwnerWork,
+  openBook,
   recordSeen,
   sourcesOf,
   type Term,
@@ -32,8 +39,9 @@ import { startRecords } from '../../../term/status/heard.ts';
 import { homeOf, isOnGitHub } from '../../../term/status/personal/home.ts';
 import type { Withdrawal } from '../../../term/status/roster-gaps.ts';
 import type { Step } from '../../../term/status/step.ts';
-import { labsIn } from '../../../term/status/step.ts';
+import { nameOf } from '../../parsing/options.ts';
 import { askLine } from '../ask.ts';
+import { parseColumns } from './canvas.ts';
 
 export interface PlatformOptions extends OrganizationOptions {
   /** The labs that staff have named. */
@@ -42,6 +50,11 @@ export interface PlatformOptions extends OrganizationOptions {
   readonly times?: string | undefined;
   readonly downloaded?: string | undefined;
   readonly early?: boolean;
+  /** The address of a course, or an export. */
+  readonly canvas?: string | undefined;
+  readonly column?: readonly string[] | undefined;
+  readonly yes?: boolean;
+  readonly by?: string | undefined;
 }
 
 /** Brings each lab's work from its source, and takes its pages there. GitHub and its token are used only if a lab needs them. */
@@ -53,6 +66,10 @@ export class Platforms {
   #unread: readonly string[] | undefined;
   /** A run with a download leaves GitHub alone, and so does one in which it has failed. */
   #usesGitHub: boolean;
+  /** The same goes for Canvas, unless staff name the course. */
+  #usesCanvas: boolean;
+  #canvas: CanvasCourse | undefined;
+  readonly #variables: Variables;
 
   constructor(
     folder: string,
@@ -62,9 +79,11 @@ export class Platforms {
     this.#folder = folder;
     this.#options = options;
     this.#usesGitHub = options.from === undefined;
+    this.#usesCanvas = isAddress(options.canvas) || (options.from === undefined && hasCanvasCourse(folder));
+    this.#variables = variables ?? process.env;
     this.#gitHub = once(async () => {
       const alternative =
-        'Without GitHub, pass a folder of submissions, or a download of Canvas or Moodle, with --from.';
+        'Without GitHub, pass the address of a course with --canvas, or a folder or a download with --from.';
       const access = connect(variables, { folder, alternative });
       const organization = findOrganization(folder, options);
       return [access, organization, await access.github.repositories(organization.organization)] as const;
@@ -75,18 +94,51 @@ export class Platforms {
     return this.#options.org !== undefined || existsSync(join(this.#folder, 'github.json'));
   }
 
-  leaveOutGitHub(): void {
+  get usesCanvas(): boolean {
+    return this.#usesCanvas;
+  }
+
+  /** For the rest of the run, only downloads count. */
+  goOffline(): void {
     this.#usesGitHub = false;
+    this.#usesCanvas = false;
   }
 
   reaches(book: Book, work: OwnerWork): boolean {
-    return this.#usesGitHub || !hasRepository(book, work);
+    if (hasRepository(book, work)) return this.#usesGitHub;
+    return this.#usesCanvas || !sourcesOf(book, work.lab).includes('canvas');
+  }
+
+  /** Brings the roster and the groups from Canvas. It comes first, because there may be no roster yet. Returns whether something needs review. */
+  async syncPeople(course: DatedCourse, ask: Ask): Promise<boolean> {
+    if (!this.#usesCanvas) return false;
+    const { yes = false, by } = this.#options;
+    const answers = { yes, ask: (question: string) => ask(question, null) };
+    const author = { by: nameOf(by, 'staff'), at: now() };
+    return (await this.#canvasCourse(course)).syncPeople(this.#folder, course, answers, author);
+  }
+
+  async #canvasCourse(course: DatedCourse): Promise<CanvasCourse> {
+    const { canvas, column } = this.#options;
+    const address = isAddress(canvas) ? canvas : undefined;
+    const columns = parseColumns(address === canvas ? column : undefined);
+    const { CanvasCourse } = await import('../../../platforms/canvas/course/course.ts');
+    this.#canvas ??= await CanvasCourse.open(this.#folder, course, { address, columns }, this.#variables);
+    return this.#canvas;
   }
 
   /** Returns whether something was printed that needs review. */
-  async collect(book: Book, steps: readonly Step[], ask: Ask): Promise<boolean> {
+  async collect(book: Book, labs: readonly string[], ask: Ask): Promise<boolean> {
+    const needsReview = await this.#collectElsewhere(book, labs, ask);
+    if (!this.#usesCanvas) return needsReview;
+    const isOnlyHere = !this.hasOrganization && this.#options.from === undefined;
+    const current = isOnlyHere ? book : openBook(this.#folder, book.course, { withChoices: false });
+    await (await this.#canvasCourse(book.course)).collect(current, labs, { isQuiet: !this.#options.labs });
+    return needsReview;
+  }
+
+  async #collectElsewhere(book: Book, labs: readonly string[], ask: Ask): Promise<boolean> {
     const { from, labs: named } = this.#options;
-    const labs = labsIn(steps);
     if (from !== undefined)
       return collectDownload(
         this.#folder,
@@ -161,7 +213,9 @@ export class Platforms {
       const isReached = ({ work }: OwnerEntry): boolean => this.#isNamed(id) || this.reaches(book, work);
       if (!owners.filter(isPlanned).some(isReached)) continue;
       if (this.#usesGitHub && (await this.#isPushed(book, id))) pushed.push(id);
-      if (!pushed.includes(id) || sourcesOf(book, id).includes('download')) written.push(id);
+      const sources = sourcesOf(book, id);
+      if (sources.includes('download') || !(pushed.includes(id) || sources.includes('canvas')))
+        written.push(id);
     }
     const problemCount =
       pushed.length === 0
@@ -169,6 +223,15 @@ export class Platforms {
         : await publishLabs(...(await this.#gitHub()), term, pushed, isWanted, this.#unread);
     publishToFolder(term, written);
     return problemCount;
+  }
+
+  /** Writes the scores and comments of these labs, and the lab grade. Returns the number of problems. */
+  async publishToCanvas(
+    term: Term,
+    labs: readonly string[],
+    agree: (question: string) => Promise<boolean>,
+  ): Promise<number> {
+    return this.#usesCanvas ? (await this.#canvasCourse(term.book.course)).publish(term, labs, agree) : 0;
   }
 
   #isNamed(lab: string): boolean {
@@ -180,7 +243,7 @@ export class Platforms {
     const isNamed = this.#isNamed(lab);
     if (isNamed && this.#options.org !== undefined) return true;
     if (sourcesOf(book, lab).length > 0) return isOnGitHub(book, lab);
-    if (isNamed && !isUnderway(book, lab)) return true;
+    if (isNamed && !isUnderway(book, lab) && !this.#usesCanvas) return true;
     if (!this.hasOrganization) return false;
     const [{ github }, organization, repositories] = await this.#gitHub();
     return (await locate(github, organization, repositories, book, lab)).some(

@@ -155,7 +155,7 @@ export function competingUploads({ work, graded, assessment }: StudentLab, book:
       {
         kind: 'competing-uploads',
         subject: differing.map(({ id }) => id.slice(0, 12)).join(' '),
-        text: `the uploads differ, and the download doesn't tell which one counts: ${differing.map((one) => withPoints(book, one)).join(', ')}`,
+        text: `the uploads differ, and the platform doesn't tell which one counts: ${differing.map((one) => withPoints(book, one)).join(', ')}`,
         // The best result may be that of another attempt.
         remedies: choices([
           ...differing,
@@ -229,7 +229,7 @@ export function doubtfulUploads({ work, graded, assessment }: StudentLab, book: 
   const uploads = uploadsOf(book, work);
   const upload = uploads.find(({ id }) => id === graded.key);
   if (upload === undefined) return [];
-  const { isDraft, authors, unassigned } = upload.note;
+  const { isDraft, authors, unassigned, attempt } = upload.note;
   const remedies = [{ type: 'confirm' } as const, ...choices(uploads.filter((one) => one !== upload))];
   const found: Found[] = [];
   const add = (kind: FindingKind, text: string): void => {
@@ -239,6 +239,8 @@ export function doubtfulUploads({ work, graded, assessment }: StudentLab, book: 
   const enrolled = authors.filter((login) => book.enrollment.byLogin.has(login));
   if (unassigned === undefined && enrolled.length > 0 && !enrolled.some((one) => isMember(book, work, one)))
     add('foreign-upload', 'comes from a student who is not in this group');
+  else if (attempt !== undefined && enrolled.some((one) => !isMember(book, work, one)))
+    add('foreign-upload', 'also belongs to a student who is not in this group, according to Canvas');
   return found;
 }
 
@@ -266,7 +268,8 @@ export function unreadableWork({ work, graded, assessment }: StudentLab, book: B
 
 const MAX_FILE_NAMES = 3;
 
-function whyNoCode({ folder }: Book, { problem, repository }: UploadNote, reason: string): string {
+/** Such as `: it has report.pdf`, or empty. */
+export function whyNoCode({ folder }: Book, { problem, repository }: UploadNote, reason: string): string {
   if (problem !== undefined) return `: ${problem}`;
   // Otherwise a limit was hit, or two names clash.
   if (!reason.includes('has no file of this lab')) return `: ${reason}`;

@@ -59,6 +59,11 @@ export const KINDS = {
   'other-lateness': { canChangeReleased: true },
   'doubtful-status': { canChangeReleased: true },
 
+  // platforms/canvas/course/cases.ts: Does Canvas agree with our records? A later date there is a `missing-extension`.
+  'not-in-canvas': {},
+  'earlier-date': {},
+  'canvas-grade': { canChangeReleased: true },
+
   // people/: Who is the student?
   'possible-rename': { isOfAllLabs: true, startsWithName: true, isAboutRecords: true },
   'renamed-login': { isOfAllLabs: true, startsWithName: true, isAboutRecords: true },

@@ -7,6 +7,10 @@ export type Remedy = { readonly label?: string } /** The grade is right as it is
   | { readonly type: 'time'; readonly commit: string; readonly at?: string | undefined }
   /** Gives the uploads of a lab the times that Moodle's lateness implies. */
   | { readonly type: 'moodle-times' }
+  /** Gives an extension to all students who have this later due date in Canvas. */
+  | { readonly type: 'canvas-date'; readonly until: string }
+  /** Like `confirm`, for all students of the lab who have this finding. */
+  | { readonly type: 'confirm-all'; readonly finding: string }
   /** Adds work to `submissions.csv`: a commit of a clone, or a plain folder if `commit` is empty. */
   | {
       readonly type: 'submission';

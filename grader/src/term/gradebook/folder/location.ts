@@ -2,6 +2,7 @@ import { statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { courseRoot } from 'harness/runtime';
 import { manualPage } from '../../../course/command-line.ts';
+import { tableFiles } from '../../../files/csv.ts';
 import { isInside } from '../../../files/real-path.ts';
 import { notePrivateFolder } from '../../../files/sharing.ts';
 import { UsageError } from '../../../usage-error.ts';
@@ -53,4 +54,8 @@ function requireFolder(path: string): string {
   throw new UsageError(
     `The private folder ${path} does not exist.\nCreate it as described in ${manualPage('for-teachers/running-a-term.md')}, or choose another one with --private or $LABS_PRIVATE.`,
   );
+}
+
+export function hasRoster(folder: string): boolean {
+  return tableFiles(join(folder, 'roster.csv')).length > 0;
 }

@@ -25,6 +25,7 @@ import { WAIVERS_FILE } from '../facts/results/waivers.ts';
 import { DECLINED_RULES, RELEASED_COURSE } from '../facts/rules/policy.ts';
 import { changeFolder } from '../facts/store/change.ts';
 import { formatSeen, readSeen, SEEN_FILE } from '../facts/store/seen.ts';
+import { CANVAS_FILE, formatCanvasCourse, readCanvasCourse } from '../facts/tables/canvas-course.ts';
 import { COLLECTED_FILE } from '../facts/tables/collected.ts';
 import { UPLOADS_FILE } from '../facts/tables/uploads.ts';
 import { formatWritten, readWritten, WRITTEN_FILE } from '../facts/tables/written-grades.ts';
@@ -195,6 +196,13 @@ export function planPurge(folder: string, before: string, course: DatedCourse): 
   if (paths.length + rewritten.size === 0) return { paths, rewritten };
 
   const labs = [...new Set(oldResults.map(({ lab }) => lab))];
+  const canvas = readCanvasCourse(folder);
+  const remarks = canvas?.remarks.filter(({ lab }) => !labs.includes(lab)) ?? [];
+  if (canvas !== undefined && remarks.length < canvas.remarks.length)
+    rewritten.set(CANVAS_FILE, {
+      text: formatCanvasCourse({ ...canvas, remarks }),
+      rows: canvas.remarks.length - remarks.length,
+    });
   const outdated = [
     ...copies,
     ...['report', 'feedback', EXPORTS, GITHUB_ANSWERS, CRON_LOG, join('oral', 'index.html')],

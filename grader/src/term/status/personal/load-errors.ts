@@ -52,16 +52,21 @@ export function loadErrorText(book: Book, readers: readonly StudentLabEntry[]): 
   const errors = own.filter((error) => others.every((theirs) => theirs.includes(error)));
   const work = readers[0]?.work;
   if (work === undefined || errors.length === 0) return [];
-  const items = errors
-    .slice(0, MAX_ERRORS)
-    .map((text) => escapeInline(text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text));
-  if (errors.length > MAX_ERRORS) items.push(`and ${errors.length - MAX_ERRORS} more`);
   const compare = hasRepository(book, work)
     ? "run `git status` to see what you haven't added or pushed, and `git pull` to get what we graded"
     : 'compare your files and their names with those that you uploaded';
   return [
     `We can't load all of your ${book.course.counts === 'best' ? 'last ' : ''}submission for ${labName(work.lab)}:`,
-    items.map((item) => `- ${item}`).join('\n'),
+    errorList(errors),
     `If it works on your computer, ${compare}.`,
   ];
+}
+
+/** A list in Markdown. */
+export function errorList(errors: readonly string[]): string {
+  const items = errors
+    .slice(0, MAX_ERRORS)
+    .map((text) => escapeInline(text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text));
+  if (errors.length > MAX_ERRORS) items.push(`and ${errors.length - MAX_ERRORS} more`);
+  return items.map((item) => `- ${item}`).join('\n');
 }

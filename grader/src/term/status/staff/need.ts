@@ -17,7 +17,12 @@ let printed: Need[] = [];
 /** Prints a problem that no stored fact shows, such as a refused push, and keeps it for cron's mail. */
 export function printNeed(key: string, text: string): void {
   console.log(plainText(text));
-  printed.push({ keys: [key], lines: [text] });
+  keepNeed({ keys: [key], lines: [text] });
+}
+
+/** For a problem that the command has printed in its own way. */
+export function keepNeed(need: Need): void {
+  printed.push(need);
 }
 
 /** The needs that were printed since the last call. */

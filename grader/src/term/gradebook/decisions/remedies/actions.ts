@@ -11,12 +11,15 @@ import { EXEMPTION } from './exemption.ts';
 import { EXTENSION } from './extension.ts';
 import { LEFT, LOGIN, RENAME, SET_ASIDE, USE_FILE } from './names.ts';
 import { CHOOSE, MOODLE_TIMES, REPOSITORY, SUBMISSION, TIME } from './submissions.ts';
+import { CANVAS_DATE, CONFIRM_ALL } from './whole-section.ts';
 
 export const ACTIONS: Readonly<Record<Step['type'], Action>> = {
   confirm: CONFIRM,
   choose: CHOOSE,
   time: TIME,
   'moodle-times': MOODLE_TIMES,
+  'canvas-date': CANVAS_DATE,
+  'confirm-all': CONFIRM_ALL,
   submission: SUBMISSION,
   revoke: REVOKE,
   repository: REPOSITORY,

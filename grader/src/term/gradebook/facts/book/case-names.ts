@@ -72,6 +72,10 @@ export function casesOfButton(
       return each('time', versionIn(values));
     case 'moodle-times':
       return [caseName('time', EVERYONE, lab)];
+    case 'canvas-date':
+      return [caseName('deadline', EVERYONE, lab)];
+    case 'confirm-all':
+      return [caseName('finding', EVERYONE, lab, values.finding)];
     case 'points':
       return each(type, requestIn(values.request));
     case 'lift':

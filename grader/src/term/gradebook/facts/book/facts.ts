@@ -1,13 +1,13 @@
-import { join } from 'node:path';
 import { manualPage } from '../../../../course/command-line.ts';
 import type { Adjustment } from '../../../../course/policy/adjustments.ts';
 import type { DatedCourse } from '../../../../course/policy/course.ts';
 import { parseLabId } from '../../../../course/policy/lab-id.ts';
-import { type Row, type Table, tableFiles, type ValidationErrors } from '../../../../files/csv.ts';
+import type { Row, Table, ValidationErrors } from '../../../../files/csv.ts';
 import { byOwner, once } from '../../../lookup.ts';
 import { ownerName, sameName } from '../../../names.ts';
 import { PrivateFolderError, requireValid } from '../../folder/folder-errors.ts';
 import { isArchive } from '../../folder/folder-format.ts';
+import { hasRoster } from '../../folder/location.ts';
 import { misnamedAdvice } from '../../folder/misnamed-files.ts';
 import { withCells } from '../people/student-column.ts';
 import type { DecidedTable } from '../records/decided.ts';
@@ -103,7 +103,7 @@ export function openFacts(
   list: ListResults,
   errors: ValidationErrors,
 ): Facts {
-  if (tableFiles(join(folder, 'roster.csv')).length === 0) {
+  if (!hasRoster(folder)) {
     const advice =
       misnamedAdvice(folder, 'roster.csv') ??
       `Create it as described in ${manualPage('for-teachers/private-folder.md')}.`;

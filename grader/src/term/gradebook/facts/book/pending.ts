@@ -3,8 +3,9 @@ import { attemptsOf, type LabAssessment } from '../../../../course/policy/grades
 import { comparePushes, timeOfFiles } from '../../../../course/policy/submissions.ts';
 import { candidatesAmong, type Role, type Version } from '../../../../course/policy/what-if/candidates.ts';
 import { decisiveFavors } from '../../../../course/policy/what-if/favors.ts';
-import { byOwner } from '../../../lookup.ts';
+import { byOwner, once } from '../../../lookup.ts';
 import { folderKey, isResultOfRow, isUpload, type SubmissionRow, timesOf } from '../tables/submissions.ts';
+import { readUploads } from '../tables/uploads.ts';
 import { type Book, type OwnerWork, readBook } from './book.ts';
 import { oncePerLab } from './once-per-lab.ts';
 
@@ -88,6 +89,9 @@ export function pendingRows(
 export function neededRows(book: Book): SubmissionRow[] {
   const { course } = book;
   const choicesOf = byOwner(book.choices);
+  const uploaders = once(
+    () => new Map(readUploads(book.folder).uploads.map((one) => [one.repository, one.uploader])),
+  );
   return book.work.flatMap((work) => {
     const { lab, owner, members, pushes } = work;
     if (pushes.length === 0) return [];
@@ -104,8 +108,11 @@ export function neededRows(book: Book): SubmissionRow[] {
       needed.some((one) => one.submission?.first.commit === commit),
     );
     const rows = new Set([...needed, ...firsts].map(({ row }) => row));
-    // Uploads are few, and staff need their points to choose between them.
-    return pushes.filter((row) => rows.has(row) || isUpload(row));
+    // Staff need the points of uploads to choose between them. Of one author's attempts in Canvas, the rules choose.
+    const hasRivals = (): boolean => new Set(pushes.map((row) => uploaders().get(row.repository))).size > 1;
+    return pushes.filter(
+      (row) => rows.has(row) || (isUpload(row) && (row.timeSource !== 'canvas' || hasRivals())),
+    );
   });
 }
 

@@ -12,12 +12,22 @@ import { changeFolder } from './change.ts';
 
 export const SEEN_FILE = 'seen.jsonl';
 
-const SIGHTINGS = ['github', 'download', 'covered', 'checks', 'pages', 'notices', 'news', 'handout'] as const;
+const SIGHTINGS = [
+  'github',
+  'canvas',
+  'download',
+  'covered',
+  'checks',
+  'pages',
+  'notices',
+  'news',
+  'handout',
+] as const;
 
 const Line = z.strictObject({
   lab: z.string(),
   /**
-   * `github` and `download` are sources of work. `checks`: the lab was graded. `pages`: a release was published. `notices`: so were verdicts and costs.
+   * `github`, `canvas` and `download` are sources of work. `checks`: the lab was graded. `pages`: a release was published. `notices`: so were verdicts and costs.
    * `handout`: the lab has repositories that the tool didn't create.
    * `download`: the download with this `hash` had this owner's work, or someone who knows said that there was none. `at` is when staff
    * say it was made. The line without an owner has that time, or else the time of collecting. `covered` is kept, but not read.
@@ -39,10 +49,15 @@ const Line = z.strictObject({
   isFileDate: z.literal(true).optional(),
 });
 export type Seen = z.infer<typeof Line>;
-export type Source = 'github' | 'download';
+export type Source = 'github' | 'canvas' | 'download';
 
 export function isSource(what: Seen['what']): what is Source {
-  return what === 'github' || what === 'download';
+  return what === 'github' || what === 'canvas' || what === 'download';
+}
+
+/** Whether `deadline` gets the work by itself. */
+export function isFetched(source: Source | undefined): boolean {
+  return source === 'github' || source === 'canvas';
 }
 
 /** Whether a line records something that was seen or done, unlike that of a failed step. */

@@ -29,11 +29,13 @@ const NO_TITLE = /^(\.\.[/\\].*|#[A-Z/0]+[!?]|#?n\/a|\(?no group\)?|\(none\)|[\p
 const PLACEHOLDER =
   /^(none|no|na|null|unknown|tb[acd]|pending|(un|not)(assigned|grouped)|no(group|team|partner)|alone|solo|individual)(yet)?$/;
 
+export function seemsNoGroup(owner: string): boolean {
+  return PLACEHOLDER.test(owner.toLowerCase().replace(/[\W_]/g, ''));
+}
+
 /** An error for each name that seems to stand for no group. A released score has settled what the name means in its lab. */
 export function placeholderGroups(groups: readonly Owner[], isReleased: (group: Owner) => boolean): string[] {
-  const doubtful = groups.filter(
-    (group) => PLACEHOLDER.test(group.owner.toLowerCase().replace(/[\W_]/g, '')) && !isReleased(group),
-  );
+  const doubtful = groups.filter((group) => seemsNoGroup(group.owner) && !isReleased(group));
   return [...groupBy(doubtful, ({ owner }) => owner)].map(([owner, all]) => {
     const members = [...new Set(all.flatMap((one) => one.members))].join(', ');
     const labs = all.map(({ lab }) => lab).join(', ');

@@ -53,6 +53,7 @@ export const TRUST: Readonly<Record<TimeSource, number>> = {
   staff: 0,
   push: 1,
   workflow: 1,
+  canvas: 1,
   'commit-unverified': 2,
   none: 3,
 };
@@ -160,7 +161,7 @@ export function folderKey(repository: string): string {
   return sha256(folderName(repository));
 }
 
-/** Whether `collect` copied the folder from a download. It is named after its files, which never change. */
+/** Whether `collect` copied the folder from a download or from Canvas. Its files never change. */
 export function isUpload({ commit, repository }: Pick<SubmissionRow, 'commit' | 'repository'>): boolean {
   return commit === '' && /^uploads\/lab\d+\/[^/]+\/[0-9a-f]{12}(-\d+)?$/.test(repository);
 }

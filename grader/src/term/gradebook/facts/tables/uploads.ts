@@ -46,6 +46,8 @@ const UploadNote = z.object({
   canvas: z
     .object({ userId: z.string().regex(/^\d+$/), file: z.string(), hasOwnName: z.boolean().optional() })
     .optional(),
+  /** Identifies an attempt that came from Canvas itself. */
+  attempt: z.string().optional(),
   isLate: z.boolean(),
   isDraft: z.boolean(),
   /** Why some of its files are missing. */

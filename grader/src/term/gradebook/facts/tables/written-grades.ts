@@ -16,9 +16,9 @@ const Line = z.strictObject({
   /** Absent for the lab grade. */
   lab: z.string().optional(),
   login: z.string(),
-  /** With a decimal point, or `EX`. */
+  /** With a decimal point, `EX`, or empty if it was cleared. */
   value: z.string(),
-  /** The hash of the export that was filled. That one is older than the import. */
+  /** The hash of the export that was filled. That one is older than the import. `api` if the grade was written to Canvas itself. */
   basis: z.string(),
 });
 export type WrittenGrade = z.infer<typeof Line>;

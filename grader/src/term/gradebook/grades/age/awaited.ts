@@ -12,6 +12,7 @@ import {
   isComplete,
   isUncollected,
   lastAccepted,
+  lastCollected,
   seenIn,
   sourcesOf,
   type Unseen,
@@ -65,4 +66,10 @@ function ownSources(book: Book, work: OwnerWork): readonly Source[] {
   return sourcesOf(book, lab).filter((source, index) =>
     source === 'github' ? !isElsewhere : index === 0 || pushes.some(isUpload) || pushes.length === 0,
   );
+}
+
+/** Whether the last collection from Canvas missed work that may count. */
+export function isBehindCanvas(book: Book, one: StudentLab): boolean {
+  const awaited = awaitedBy(book, one);
+  return awaited?.source === 'canvas' && awaited.seenAt < lastCollected(book, one.work.lab, 'canvas');
 }

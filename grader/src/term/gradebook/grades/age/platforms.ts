@@ -6,15 +6,17 @@ import type { Course } from '../../../../course/policy/course.ts';
 import type { Platform } from '../../../../course/rules/platform.ts';
 import { statedPlatforms } from '../../../../course/rules/platform.ts';
 import { isOtherCourse } from '../../facts/rules/policy.ts';
+import { hasCanvasCourse } from '../../facts/tables/canvas-course.ts';
 import { readUploads } from '../../facts/tables/uploads.ts';
 
-/** GitHub once the term has an organization, and Canvas or Moodle once it has a download of theirs. */
+/** GitHub once the term has an organization, and Canvas or Moodle once it has work from there. A course in Canvas may have only the grades. */
 export function platformsIn(folder: string): Platform[] {
   if (isOtherCourse(folder)) return [];
   const { uploads, recipients } = readUploads(folder);
   const platforms: Platform[] = [];
   if (existsSync(join(folder, 'github.json'))) platforms.push('GitHub');
-  if (uploads.some(({ fileId }) => fileId !== undefined)) platforms.push('Canvas');
+  const isOnlyOnCanvas = platforms.length === 0 && hasCanvasCourse(folder);
+  if (isOnlyOnCanvas || uploads.some(({ fileId }) => fileId !== undefined)) platforms.push('Canvas');
   if (recipients.length > 0) platforms.push('Moodle');
   return platforms;
 }

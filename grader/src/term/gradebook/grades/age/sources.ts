@@ -12,6 +12,7 @@ import { oncePerBook, oncePerLab } from '../../facts/book/once-per-lab.ts';
 import type { OwnerWork } from '../../facts/book/work.ts';
 import type { Source } from '../../facts/store/seen.ts';
 import { isSighting, isSource, readSeen } from '../../facts/store/seen.ts';
+import { hasCanvasCourse } from '../../facts/tables/canvas-course.ts';
 import { isFromPlatform } from '../../facts/tables/push-history.ts';
 import { isUpload, timesOf } from '../../facts/tables/submissions.ts';
 import type { StudentLab } from '../student-lab.ts';
@@ -44,10 +45,23 @@ export const sourcesOf = oncePerLab((book, lab): readonly Source[] => {
       .some(({ what }) => what === source);
   const hasRepositories =
     searches.some(({ repository }) => repository !== undefined) || rows.some(isFromPlatform);
-  if (isRecorded('download') || rows.some(isUpload))
-    return hasRepositories ? ['github', 'download'] : ['download'];
+  const uploads = isFromCanvas(book, lab) ? 'canvas' : 'download';
+  if (uploads === 'canvas' || isRecorded('download') || rows.some(isUpload))
+    return hasRepositories ? ['github', uploads] : [uploads];
   return hasRepositories || isRecorded('github') || searches.length > 0 ? ['github'] : [];
 });
+
+/** A term can change between Canvas itself and its downloads, so the last collection decides. */
+function isFromCanvas(book: Book, lab: string): boolean {
+  const last = lastCollected(book, lab, 'canvas');
+  return last > 0 && last >= lastCollected(book, lab, 'download') && hasCanvasCourse(book.folder);
+}
+
+/** When the whole lab was last collected from Canvas or a download, or 0. */
+export function lastCollected(book: Book, lab: string, source: Source): number {
+  const lines = seenIn(book).of(lab, '');
+  return Math.max(0, ...lines.flatMap(({ what, at }) => (what === source && at ? Date.parse(at) : [])));
+}
 
 /** False if the term has collected work, but has no record of when. It keeps all values until it is collected again. */
 export const knowsItsAge = oncePerBook((book) => {
@@ -70,7 +84,7 @@ export const isUnderway = oncePerLab(
 const collectsWork = oncePerBook(
   (book) =>
     seenIn(book).lines.some(({ what }) => isSource(what)) ||
-    (existsSync(join(book.folder, 'github.json')) &&
+    ((existsSync(join(book.folder, 'github.json')) || hasCanvasCourse(book.folder)) &&
       book.course.labs.every(({ id }) => !isUnderway(book, id))),
 );
 
