@@ -6,6 +6,7 @@ import { withScratch } from '../../src/files/scratch.ts';
 import { UsageError } from '../../src/usage-error.ts';
 import { otherCheckout, run } from '../program.ts';
 import { BROWSER_ROWS } from './browser-rows.ts';
+import { CANVAS_ROWS } from './canvas-rows.ts';
 import { formatLines, formatTable, type Line } from './format.ts';
 import type { Measured, Row, Turn } from './row.ts';
 import { STAFF_ROWS } from './staff-rows.ts';
@@ -21,7 +22,7 @@ interface Subject {
 }
 
 export async function benchAll({ against, only, students = 100 }: BenchOptions): Promise<number> {
-  const rows = selectRows([...STUDENT_ROWS, ...STAFF_ROWS, ...BROWSER_ROWS], only);
+  const rows = selectRows([...STUDENT_ROWS, ...STAFF_ROWS, ...CANVAS_ROWS, ...BROWSER_ROWS], only);
   const checkouts = [toolRoot(), ...(against === undefined ? [] : [otherCheckout(against)])];
   // A checkout builds itself and its labs when they are first used.
   for (const checkout of checkouts) await withScratch('bench', (folder) => run(checkout, ['learn', folder]));

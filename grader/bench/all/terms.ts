@@ -1,5 +1,5 @@
 /** The private folders that rows are measured with. Each checkout prepares them with its own commands, and each turn gets a copy. */
-import { cpSync, readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { readReference } from '../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../src/course/catalogue.ts';
@@ -10,7 +10,7 @@ import { readFolder } from '../../src/submissions/read-folder.ts';
 import { resultFilesIn } from '../../src/term/gradebook/gradebook.ts';
 import { pathOf } from '../../src/term/grading/result-path.ts';
 import { similarTerm } from '../gradebook/similar-term.ts';
-import { loginsOf, longTraceTerm, syntheticTerm, uploadOf, uploadTerm } from '../gradebook/term.ts';
+import { loginsOf, longTraceTerm, syntheticTerm, uploadTerm } from '../gradebook/term.ts';
 import { run } from '../program.ts';
 import { ownFiles } from './code.ts';
 import type { Turn } from './row.ts';
@@ -46,7 +46,7 @@ function term(name: string, files: Files, ...steps: readonly Step[]): Term {
 }
 
 /** Each student has uploaded the reference, with an own comment. */
-function referenceTerm(number: number): Files {
+export function referenceTerm(number: number): Files {
   return (count) => {
     const files = ownFiles(readLab(number), readReference, 1);
     return uploadTerm(`lab${number}`, count, (index) =>
@@ -56,12 +56,12 @@ function referenceTerm(number: number): Files {
 }
 
 /** Grades Lab 3 of one student, and gives all others that result. Grading them all would take too long. */
-async function copyFirstResult(folder: string, { checkout, scratch, size }: Turn): Promise<void> {
+export async function copyFirstResult(folder: string, { checkout, scratch, size }: Turn): Promise<void> {
   const out = join(scratch, 'first');
   await run(checkout, ['grade', 'batch', '--student', 'student0', '--out', out, '--private', folder]);
   const result = JSON.parse(readFileSync(resultFilesIn(out)[0] ?? out, 'utf8'));
   for (const owner of loginsOf(size)) {
-    const upload = uploadOf('lab3', owner);
+    const upload = `uploads/lab3/${owner}/${readdirSync(join(folder, 'uploads', 'lab3', owner))[0]}`;
     const { hash } = readFolder(join(folder, upload), [readLab(3)]).labs.get('lab3') as Overlay;
     const hashes = { ...result.grading.hashes, files: hash, code: hash, syntax: hash };
     const own = { ...result, grading: { ...result.grading, owner, folder: upload, hashes } };

@@ -1,6 +1,10 @@
 import '../term-model/mocks.ts';
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { startCanvas } from '../platforms/canvas/term.ts';
 import { editions } from '../term-model/editions.ts';
+import { codeOf } from '../term-model/laws/downloads.ts';
 import { readPages } from './pages.ts';
 import { SampleTerm } from './sample-term.ts';
 import { followPage } from './shown-output.ts';
@@ -74,6 +78,23 @@ it('common-tasks.md shows what each decision does', async () => {
   ]);
 });
 
+it('canvas.md sets up a term with one command', async () => {
+  const [term, canvas] = [new SampleTerm(), await startCanvas()];
+  for (const file of ['roster.csv', 'groups.csv']) rmSync(join(term.office.folder, file));
+  const lab = canvas.assign({ id: '71', name: 'Lab 1' });
+  for (const [index, name] of ['Ada', 'Bob', 'Eve'].entries()) {
+    const code = codeOf({ lab: 'lab1', code: 1, revision: index + 1 });
+    canvas.submit(lab, canvas.enroll({ name }), term.world.now, code);
+  }
+  term.on('02-03 09:00');
+  const run = (command) => term.type(command.replace(/https:\S+/, canvas.address));
+  await followPage(
+    'docs/for-teachers/canvas.md',
+    { ...term.reader(), run },
+    (heading) => heading === 'Set it up',
+  );
+});
+
 it('canvas.md and moodle.md lead from a download to the files for the gradebook', async () => {
   const term = new SampleTerm();
   term.on('02-03 09:00');
@@ -83,7 +104,7 @@ it('canvas.md and moodle.md lead from a download to the files for the gradebook'
     '    Points Possible,,,,,100',
     ...['Ada', 'Bob', 'Eve'].map((name, index) => `"Example, ${name}",${501 + index},${1001 + index},,A,`),
   ]);
-  await followPage('docs/for-teachers/canvas.md', term.reader());
+  await followPage('docs/for-teachers/canvas.md', term.reader(), (heading) => heading !== 'Set it up');
   await followPage('docs/for-teachers/moodle.md', term.reader());
 });
 

@@ -28,9 +28,7 @@ it.each([
     },
     observe: () => [
       inCanvas(),
-      ...['roster.csv', 'submissions.csv', 'uploads.json', 'canvas.jsonl', 'canvas-course.json'].map(
-        office.read,
-      ),
+      ...['roster.csv', 'submissions.csv', 'uploads.json', 'canvas.jsonl', 'canvas.json'].map(office.read),
     ],
     classify: () => {
       undoInterruptedChange(office.folder);

@@ -58,9 +58,10 @@ function withStatus(given) {
   return { ...files, 'uploads.json': JSON.stringify({ ...JSON.parse(files['uploads.json']), statuses }) };
 }
 const inCanvas = (remark) => ({
-  'canvas-course.json': JSON.stringify({
+  'canvas.json': JSON.stringify({
     address: '',
     columns: {},
+    found: {},
     declined: [],
     remarks: [{ lab: 'lab3', login: 'ada', ...remark }],
   }),

@@ -166,6 +166,7 @@ export {
   type CanvasRemark,
   hasCanvasCourse,
   readCanvasCourse,
+  type StoredCanvas,
 } from './facts/tables/canvas-course.ts';
 export {
   type Account,

@@ -17,7 +17,7 @@ it('makes one case of a section with a later date, and one button ends it', asyn
   });
   await term.press(ran, 'for all of them');
   expect((await term.deadline()).exitCode).toBe(0);
-  expect(term.play.lab('bob@example.edu', 'lab3')).toMatchObject({ released: '80', daysLate: '0' });
+  expect(term.play.lab('bob@example.edu', 'lab3')).toMatchObject({ released: '80.00', daysLate: '0' });
 });
 
 it('holds no one back for an earlier date', async () => {
@@ -136,7 +136,7 @@ it('matches a roster by ids, and asks about a name', async () => {
   await term.deadline();
   expect([term.office.read('roster.csv').split('\n').length, term.scores()]).toEqual([5, [100, null, null]]);
   await term.answering(() => true);
-  expect(term.office.read('roster.csv')).toContain(`bob Example;bob;;y;A;${term.bob.id}`);
+  expect(term.office.read('roster.csv')).toContain(`bob Example;bob;;y;;${term.bob.id}`);
   expect(term.scores()).toEqual([100, 80, null]);
 });
 
@@ -151,4 +151,29 @@ it('gives groups with unusable names their id, and keeps the groups of a table f
     'team-1',
     `none-${term.canvas.idOf('None')}`,
   ]);
+});
+
+it.each([
+  ['before the deadline', 1.5],
+  ['and cron learns of it only afterwards', 5],
+])("doesn't give a group's score to a student who left it %s", async (_, day) => {
+  const term = await canvasTerm({ labs: ['lab4'] });
+  await term.deadline();
+  term.bob.group = undefined;
+  term.upload(term.ann, 80, 1, 'lab4');
+  await term.on(day).deadline();
+  await term.on(5).deadline();
+  expect(term.scores(term.lab4)).toEqual([80, null, null]);
+});
+
+it('asks about each leaver, and then accepts that Canvas takes no score for one who stays', async () => {
+  const term = await dueTerm();
+  await term.on(-3).deadline();
+  term.bob.state = term.cyd.state = 'completed';
+  const answers = [false, true];
+  await term.on(3).answering(() => answers.shift() ?? true);
+  expect(term.office.table('left.csv')).toMatchObject([{ login: 'cyd@example.edu' }]);
+  expect((await term.deadline()).exitCode).toBe(0);
+  term.cyd.state = 'active';
+  expect((await term.deadline()).errors).toContain('cyd@example.edu is in left.csv, but enrolled');
 });

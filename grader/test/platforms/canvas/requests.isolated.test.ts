@@ -17,10 +17,10 @@ it.each([
   const term = await dueTerm();
   Object.assign(term.lab3, setting);
   expect(await term.deadline()).toMatchObject({ exitCode: 2, printed: expect.stringContaining(advice) });
-  expect([
-    term.writes(),
-    ['roster.csv', 'canvas-course.json', 'submissions.csv'].filter(term.office.has),
-  ]).toEqual([0, []]);
+  expect([term.writes(), ['roster.csv', 'canvas.json', 'submissions.csv'].filter(term.office.has)]).toEqual([
+    0,
+    [],
+  ]);
 });
 
 it('remembers a chosen assignment', async () => {

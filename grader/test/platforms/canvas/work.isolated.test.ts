@@ -104,7 +104,7 @@ it('keeps a corrected time, and a copy that Canvas has lost', async () => {
   await term.run("enter time --student s-bob --lab 3 --at '2020-02-06 20:00' --by ta");
   for (const file of term.canvas.state.files.values()) if (file.name === 'work.zip') file.bytes = undefined;
   expect((await term.deadline()).exitCode).toBe(0);
-  expect(term.play.lab('bob@example.edu', 'lab3')).toMatchObject({ released: '80', daysLate: '0' });
+  expect(term.play.lab('bob@example.edu', 'lab3')).toMatchObject({ released: '80.00', daysLate: '0' });
 });
 
 it("gives a download's copy its time, and goes back to downloads", async () => {
@@ -158,8 +158,39 @@ it('writes the scores of work on GitHub, and no comments', async () => {
   const term = await canvasTerm({ platform: 'github' });
   term.bob.sisId = 's-Bob';
   term.cyd.section = 'A';
+  term.canvas.submit(term.lab3, term.ann, DUE.lab3 - DAY, { 'report.pdf': Buffer.from('%PDF') });
   await term.play.now('lab3', { kind: 'work', who: 'ann', code: 3 });
   const { printed } = await term.on(3).deadline('--org course');
   expect([term.scores(), term.comments(term.ann)], printed).toEqual([[80, null, null], []]);
   expect(term.play.repositoryOf({ who: 'ann', lab: 'lab3' }).pages.get('lab3.md')).toContain('80 of 100');
+});
+
+it('posts a verdict that changes back, and a resit', async () => {
+  const term = await canvasTerm();
+  term.upload(term.ann, 80, -1);
+  await term.on(0.5).deadline();
+  for (const points of ['-30', '+30']) {
+    await term.run(`adjust --student s-ann --lab 3 --points=${points} --reason why --by ta`);
+    await term.deadline();
+  }
+  expect(term.comments(term.ann).map(({ text }) => text.includes('passes'))).toEqual([true, false, true]);
+  await term.on(9).deadline();
+  await term.run("resit --student s-bob --lab 3 --until '2020-02-25 12:00' --reason ill --by ta");
+  await term.deadline();
+  expect(term.comments(term.bob).at(-1).page).toContain('25 February');
+});
+
+it('goes on when an assignment is renamed, or a later one has a bad setting', async () => {
+  const term = await dueTerm({
+    labs: ['lab3', 'lab4'],
+    rules: { slipDays: { free: 0, percentPerExtraDay: 10 } },
+  });
+  await term.on(-3).deadline();
+  term.lab3.name = 'Elections (closed)';
+  term.lab4.grade_group_students_individually = false;
+  expect(await term.on(1).deadline()).toMatchObject({
+    exitCode: 1,
+    errors: expect.stringContaining('Individually'),
+  });
+  expect(term.scores()[0]).toBe(100);
 });

@@ -123,7 +123,12 @@ export class Platforms {
     const address = isAddress(canvas) ? canvas : undefined;
     const columns = parseColumns(address === canvas ? column : undefined);
     const { CanvasCourse } = await import('../../../platforms/canvas/course/course.ts');
-    this.#canvas ??= await CanvasCourse.open(this.#folder, course, { address, columns }, this.#variables);
+    this.#canvas ??= await CanvasCourse.open(
+      this.#folder,
+      course,
+      { address, columns, usesGitHub: this.hasOrganization },
+      this.#variables,
+    );
     return this.#canvas;
   }
 

@@ -74,7 +74,16 @@ const Submission = z.object({
   grader_id: z.unknown().optional(),
   graded_at: z.string().nullish(),
   submission_history: z.array(Attempt),
-  submission_comments: z.array(z.object({ author_id: Id.nullish(), comment: z.string().nullable() })),
+  /** Oldest first. */
+  submission_comments: z
+    .array(
+      z.object({
+        author_id: Id.nullish(),
+        comment: z.string().nullable(),
+        created_at: z.string().default(''),
+      }),
+    )
+    .transform((all) => all.sort((a, b) => Date.parse(a.created_at) - Date.parse(b.created_at) || 0)),
 });
 export type Submission = z.infer<typeof Submission>;
 

@@ -5,7 +5,7 @@ import { labName } from '../../../course/policy/lab-id.ts';
 import { Rational } from '../../../course/policy/rational.ts';
 import { statedPlatforms } from '../../../course/rules/platform.ts';
 import { formatCount, plainText } from '../../../plain-text.ts';
-import { freeUntil } from '../../../term/gradebook/gradebook.ts';
+import { firstDueAt, freeUntil, type StoredCanvas } from '../../../term/gradebook/gradebook.ts';
 import { UsageError } from '../../../usage-error.ts';
 import type { Assignment } from '../api/client.ts';
 import { findTargets } from '../columns.ts';
@@ -26,62 +26,81 @@ export interface Column {
 
 export interface Columns {
   readonly all: readonly Column[];
-  /** The ids of the assignments that staff chose. */
-  readonly chosen: Record<string, string>;
+  /** What the term remembers of them. */
+  readonly stored: Pick<StoredCanvas, 'columns' | 'found'>;
   /** Why a lab has no column, by lab. */
   readonly missing: ReadonlyMap<string, string>;
+  /** What to change in the assignments that are left out, because nothing needs them yet. */
+  readonly problems: readonly string[];
+}
+
+interface Known {
+  /** Undefined for a course that the term didn't have before. */
+  readonly stored: StoredCanvas | undefined;
+  /** From `--column`. */
+  readonly given: ReadonlyMap<string, string>;
+  readonly usesGitHub: boolean;
 }
 
 const PLACE = "Canvas's list of published assignments";
 
-/** Throws `UsageError` with all settings that staff must change. */
+/** Throws `UsageError` with all settings that staff must change first. */
 export function columnsOf(
   course: DatedCourse,
   all: readonly Assignment[],
-  remembered: Readonly<Record<string, string>>,
-  given: ReadonlyMap<string, string>,
+  { stored, given, usesGitHub }: Known,
 ): Columns {
   const assignments = all.filter(({ published }) => published);
   const header = assignments.map(({ name, id }) => `${name} (${id})`);
-  const names = new Map([
-    ...Object.entries(remembered).flatMap(([key, id]) => {
-      const name = header[assignments.findIndex((one) => one.id === id)];
-      const isKnown = key === LAB_GRADE || course.labs.some((lab) => lab.id === key);
-      return name === undefined || !isKnown ? [] : [[key, name] as const];
-    }),
-    ...given,
-  ]);
+  const keys = [...course.labs.map(({ id }) => id), LAB_GRADE];
+  const named = (ids: Readonly<Record<string, string>> = {}, among = keys): [string, string][] =>
+    among.flatMap((key): [string, string][] => {
+      const name = header[assignments.findIndex(({ id }) => id === ids[key])];
+      return name === undefined ? [] : [[key, name]];
+    });
   // `problemsOf` checks the points.
   const list = { header, pointsPossible: () => Rational.of(100), place: PLACE };
-  const skipped: string[] = [];
-  const found = findTargets(course, list, names, undefined, skipped).flatMap(
-    ({ lab, name, column }): Column | [] => {
-      const assignment = assignments[column];
-      if (assignment === undefined) return [];
-      const points = Rational.parse((assignment.points_possible ?? 0).toFixed(2)) ?? Rational.ZERO;
-      const isForCanvas = statedPlatforms(course)?.includes('Canvas') ?? true;
-      const takesWork =
-        lab !== undefined && isForCanvas && assignment.submission_types.includes('online_upload');
-      return { key: lab ?? LAB_GRADE, lab, name, assignment, points, takesWork };
-    },
+  const chosen = new Map([...named(stored?.columns), ...given]);
+  const byName = findTargets(course, list, chosen, undefined, []);
+  const renamed = named(
+    stored?.found,
+    keys.filter((key) => !byName.some(({ lab = LAB_GRADE }) => lab === key)),
   );
-  const problems = found.flatMap((one) => problemsOf(course, one).map((text) => `"${one.name}" ${text}.`));
+  const skipped: string[] = [];
+  const targets = findTargets(course, list, new Map([...renamed, ...chosen]), undefined, skipped);
+  // In a term on GitHub, an upload is probably a report.
+  const isForCanvas = statedPlatforms(course)?.includes('Canvas') ?? !usesGitHub;
+  const found = targets.flatMap(({ lab, name, column }): Column | [] => {
+    const assignment = assignments[column];
+    if (assignment === undefined) return [];
+    const points = Rational.parse((assignment.points_possible ?? 0).toFixed(2)) ?? Rational.ZERO;
+    const takesWork =
+      lab !== undefined && isForCanvas && assignment.submission_types.includes('online_upload');
+    return { key: lab ?? LAB_GRADE, lab, name, assignment, points, takesWork };
+  });
+  const problemsIn = (some: readonly Column[]): string[] =>
+    some.flatMap((one) => problemsOf(course, one).map((text) => `"${one.name}" ${text}.`));
+  const needed = found.filter(
+    ({ lab }) => stored === undefined || (lab !== undefined && firstDueAt(course, lab) < Date.now()),
+  );
+  const refusals = problemsIn(needed);
   if (found.length === 0)
-    problems.push(
+    refusals.push(
       ...skipped.map((text) => `${text}.`),
-      `Create and publish an assignment for each lab, named like "${labName(course.labs[0]?.id ?? '')}".`,
+      `Create and publish an assignment for each lab, named like "${labName(keys[0] ?? '')}".`,
     );
-  if (problems.length > 0) throw new UsageError(plainText([...problems, 'Nothing was changed.'].join('\n')));
+  if (refusals.length > 0) throw new UsageError(plainText([...refusals, 'Nothing was changed.'].join('\n')));
+  const idsOf = (some: readonly Column[]): Record<string, string> =>
+    Object.fromEntries(some.map(({ key, assignment }) => [key, assignment.id]));
   const lacking = course.labs.filter(({ id }) => !found.some(({ lab }) => lab === id));
   return {
-    all: found,
-    chosen: {
-      ...remembered,
-      ...Object.fromEntries(
-        found.flatMap(({ key, assignment }) => (given.has(key) ? [[key, assignment.id]] : [])),
-      ),
+    all: found.filter((one) => problemsOf(course, one).length === 0),
+    stored: {
+      columns: { ...stored?.columns, ...idsOf(found.filter(({ key }) => given.has(key))) },
+      found: { ...stored?.found, ...idsOf(found) },
     },
     missing: new Map(lacking.map(({ id }, index) => [id, skipped[index] ?? ''])),
+    problems: problemsIn(found),
   };
 }
 

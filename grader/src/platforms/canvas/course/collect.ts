@@ -75,23 +75,28 @@ export async function collectAttempts(
   for (const work of book.work.filter((one) => one.lab === lab)) {
     const notes = notesOf.get(work.owner.toLowerCase()) ?? [];
     const own = [...new Set(attemptsOf(work.members))].sort((a, b) => (a.at < b.at ? -1 : 1));
-    try {
-      for (const [index, attempt] of own.entries()) {
-        if (notes.some((one) => one.attempt === attempt.key)) continue;
-        const note = notes.find((one) => isDownloaded(attempt, one, own));
+    let isWhole = work.members.every((login) => submissions.has(login));
+    for (const [index, attempt] of own.entries()) {
+      if (notes.some((one) => one.attempt === attempt.key)) continue;
+      const note = notes.find((one) => isDownloaded(attempt, one, own));
+      try {
         batch.push(
           note
             ? withTime(book, work, attempt, note)
             : await fetchAttempt(canvas, book, work, attempt, index, starterCode()),
         );
+      } catch (error) {
+        const isOfFile =
+          error instanceof CanvasRefusal || (error instanceof CanvasOutage && ++failureCount <= MAX_FAILURES);
+        if (!isOfFile) {
+          store(built, folder, batch, seen);
+          throw error;
+        }
+        console.log(plainText(`${work.owner}, ${lab}: ${error.message}`));
+        isWhole = false;
       }
-      if (work.members.every((login) => submissions.has(login)))
-        seen.push({ lab, what: 'canvas', owner: work.owner, at });
-    } catch (error) {
-      if (!(error instanceof CanvasRefusal || error instanceof CanvasOutage) || ++failureCount > MAX_FAILURES)
-        throw error;
-      console.log(plainText(`${work.owner}, ${lab}: ${error.message}`));
     }
+    if (isWhole) seen.push({ lab, what: 'canvas', owner: work.owner, at });
     const bytes = batch.flatMap(({ files = [] }) => [...files]).reduce((sum, [, one]) => sum + one.length, 0);
     // Until the whole lab is seen, the first line holds back those whose work is missing.
     if (batch.length >= BATCH.attempts || bytes >= BATCH.bytes) store(built, folder, batch.splice(0), seen);

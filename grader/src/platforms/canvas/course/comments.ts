@@ -8,7 +8,6 @@ import { studentCommandLine } from '../../../course/command-line.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import {
   type Book,
-  formatScore,
   isNoteOf,
   isResultOfRow,
   type LabEntry,
@@ -22,9 +21,10 @@ import {
   unreadableReason,
 } from '../../../term/gradebook/gradebook.ts';
 import { indexOf } from '../../../term/lookup.ts';
+import { lateWorkText } from '../../../term/status/personal/late-work-text.ts';
 import { errorList, loadErrorsIn } from '../../../term/status/personal/load-errors.ts';
 import { hasNewWork, isVerdict, type Notice, noticeOf } from '../../../term/status/personal/notices.ts';
-import { changesOf, releasedLab, releasedWork } from '../../../term/status/personal/released-lab.ts';
+import { releasedLab, releasedWork } from '../../../term/status/personal/released-lab.ts';
 import { scoresPage } from '../../../term/status/personal/scores-page.ts';
 import { whyNoCode } from '../../downloads/cases/uploads.ts';
 import { htmlFile } from '../../feedback/html-file.tsx';
@@ -33,7 +33,7 @@ import type { NewComment, Submission } from '../api/client.ts';
 import { ONLY_STARTER_CODE } from './collect.ts';
 
 export interface Comment {
-  /** She needs no comment if one has any of these references. */
+  /** She needs no comment if her last one has one of these references. */
   readonly references: readonly string[];
   /** Making its page takes time. */
   readonly make: () => NewComment;
@@ -67,15 +67,12 @@ export function commentFor(
   const problem = problemOf(book, one);
   const released = one.blockers.length === 0 ? releasedLab(one) : undefined;
   if (!verdict && !problem && !released) return undefined;
+  const { dueDates, resits } = one.assessment;
   const facts = [
     problem?.upload,
     verdict && [verdict.state, verdict.submission?.first.commit],
-    released && [
-      released.score,
-      released.release.reveal,
-      releasedWork(book, released)?.commit,
-      changesOf(book, released, formatScore).length,
-    ],
+    released && [released.score, released.release.reveal, releasedWork(book, released)?.commit],
+    [dueDates.deadline.local, resits.map(({ until }) => until), lateWorkText(book, [one])],
   ];
   // The page of the lab waits until all partners have their score.
   const hasLabPage =
@@ -95,7 +92,7 @@ export function commentFor(
       released &&
         !problem &&
         !verdict &&
-        'Your score is in the attached page. Download it, and open it in a browser.',
+        'The attached page has your score and your deadlines. Download it, and open it in a browser.',
     ];
     return {
       text: `${labName(lab.id)}: ${sentences.filter(Boolean).join(' ')} (Reference ${referenceOf(hasLabPage)})`,
@@ -111,10 +108,11 @@ export function isPosted(
   submission: Submission,
   students: ReadonlySet<string>,
 ): boolean {
-  return submission.submission_comments.some(
+  const last = submission.submission_comments.findLast(
     ({ author_id: author, comment }) =>
-      !students.has(author ?? '') && references.some((one) => comment?.includes(one)),
+      !students.has(author ?? '') && /\(Reference lab\d+-\w+\)/.test(comment ?? ''),
   );
+  return references.some((one) => last?.comment?.includes(one));
 }
 
 interface Problem {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { Temporal } from 'temporal-polyfill';
 import type { DatedCourse } from '../../../course/policy/course.ts';
+import { labName } from '../../../course/policy/lab-id.ts';
 import { now } from '../../../files/times.ts';
 import { formatCount, plainText } from '../../../plain-text.ts';
 import {
@@ -23,7 +24,7 @@ import {
   type Term,
   waitsForRules,
 } from '../../../term/gradebook/gradebook.ts';
-import { printNeed } from '../../../term/status/staff/need.ts';
+import { keepNeed, printNeed } from '../../../term/status/staff/need.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { whySkipped } from '../../platform-value.ts';
 import type { Variables } from '../../transport/network.ts';
@@ -50,6 +51,7 @@ export interface CanvasOptions {
   readonly address: string | undefined;
   /** The assignments that staff chose, by lab. */
   readonly columns: ReadonlyMap<string, string>;
+  readonly usesGitHub: boolean;
 }
 
 export class CanvasCourse {
@@ -79,17 +81,16 @@ export class CanvasCourse {
     const isKnown = stored?.address === formatAddress(address);
     const canvas = new Canvas(address, variables);
     const isLimited = await canvas.isLimited();
-    const columns = columnsOf(
-      course,
-      await canvas.assignments(),
-      isKnown ? stored.columns : {},
-      options.columns,
-    );
+    const columns = columnsOf(course, await canvas.assignments(), {
+      stored: isKnown ? stored : undefined,
+      given: options.columns,
+      usesGitHub: options.usesGitHub,
+    });
     const users = await canvas.users();
     if (!isKnown || !hasRoster(folder)) requireClass(folder, course, users, isLimited);
     changeCanvasCourse(folder, () => ({
       address: formatAddress(address),
-      columns: columns.chosen,
+      ...columns.stored,
       ...(!isKnown && { remarks: [] }),
     }));
     return new CanvasCourse(canvas, columns, users, isLimited);
@@ -110,6 +111,15 @@ export class CanvasCourse {
     const before = open();
     const matched = this.#match(before);
     for (const [login, text] of matched.doubts) printNeed(`canvas-ids ${login}`, text);
+    for (const problem of this.#columns.problems) printNeed(`canvas-setting ${problem}`, problem);
+    for (const { login } of before.enrollment.listedButLeft) {
+      const user = matched.users.get(login);
+      if (user && isEnrolled(user))
+        tellOnce(
+          `canvas-back ${login}`,
+          `${login} is in left.csv, but enrolled in Canvas. If the student is back, take back the withdrawal on the report's first page.`,
+        );
+    }
     const people = await agreed(folder, rosterChangesOf(before, matched, sections, this.#isLimited), answers);
     const isLeaver = ({ kind }: Difference): boolean => kind === 'leaver';
     const [leavers, rows] = [
@@ -139,7 +149,7 @@ export class CanvasCourse {
         open();
       });
     if (isFirst && moves.length > 0) console.log(`Wrote their groups to ${join(folder, 'groups.csv')}`);
-    return matched.doubts.size > 0 || people.isOpen || groups.isOpen;
+    return matched.doubts.size + this.#columns.problems.length > 0 || people.isOpen || groups.isOpen;
   }
 
   /** The groups of a released lab are no longer compared, since students regroup for the next one. */
@@ -170,7 +180,8 @@ export class CanvasCourse {
       const why = this.#columns.missing.get(lab);
       if (why !== undefined && sourcesOf(book, lab).includes('canvas'))
         throw new UsageError(plainText(`${why}. Its work came from there.`));
-      if (why !== undefined) console.log(plainText(`Note: ${why}.`));
+      if (why !== undefined && !book.releases.some((one) => one.lab === lab))
+        console.log(plainText(`Note: ${why}.`));
     }
     await this.#recordDates(book);
     for (const column of this.#columns.all) {
@@ -238,6 +249,12 @@ export class CanvasCourse {
       lab === undefined
         ? whySkipped(term, lab) === undefined
         : labs.includes(lab) && !waitsForRules(book, lab);
+    for (const [lab, why] of this.#columns.missing)
+      if (book.releases.some((one) => one.lab === lab))
+        tellOnce(
+          `canvas-missing ${lab}`,
+          `The scores of ${labName(lab)} are not written to Canvas (${why}).`,
+        );
     const all: Publication[] = [];
     for (const column of this.#columns.all.filter(isReady))
       all.push(new Publication(term, column, await this.#submissions(book, column)));
@@ -270,6 +287,12 @@ export class CanvasCourse {
   #match({ students, enrollment }: Book): Matched {
     return matchUsers([...students, ...enrollment.listedButLeft], this.#users);
   }
+}
+
+/** Staff may want it that way, so it is no problem, and cron sends no reminder. */
+function tellOnce(key: string, text: string): void {
+  console.log(plainText(text));
+  keepNeed({ keys: [key], lines: [text], isMailedOnce: true });
 }
 
 function hasFiles({ submission_history: history }: Submission): boolean {

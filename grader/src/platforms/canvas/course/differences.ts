@@ -17,9 +17,9 @@ export interface Answers {
 
 const QUESTIONS: Readonly<Record<Difference['kind'], string>> = {
   addition: 'Apply this to roster.csv and groups.csv?',
-  identity: 'Are these the same people?',
+  identity: 'Is this the same person?',
   section: 'Change these sections?',
-  leaver: 'Have they left the course? They then get no grade.',
+  leaver: 'Has this student left the course? They then get no grade.',
   group: 'Change these groups? Work that is already submitted then counts for the new members.',
 };
 
@@ -35,7 +35,10 @@ export async function agreed<T extends Difference>(
   const open = all.filter(({ login, change }) => !declined.has(`${login} ${change}`));
   const accepted: T[] = [];
   let isOpen = false;
-  for (const same of groupBy(open, (one) => one.kind).values()) {
+  // Whether someone has left, or is the same person, has its own answer for each student.
+  const questionOf = ({ kind, login }: T): string =>
+    !yes && (kind === 'leaver' || kind === 'identity') ? `${kind} ${login}` : kind;
+  for (const same of groupBy(open, questionOf).values()) {
     const [{ kind }] = same;
     const list = ['In Canvas:', ...same.map(({ text }) => `  ${text.replaceAll('\n', ' ')}`)].join('\n');
     console.log(plainText(`\n${list}`));

@@ -38,6 +38,8 @@ export function movesIn(
     (id) => membersOf.get(id)?.flatMap(({ old }) => old ?? []) ?? [],
   );
   const isDue = firstDueAt(book.course, lab) < Date.parse(book.now);
+  // An empty group set says nothing about the groups that staff keep here.
+  const hasGroups = members.some(({ id }) => id !== undefined);
   const isCollected = isDue && isUnderway(book, lab);
   return members.flatMap(({ login, id = '', old }): Move | [] => {
     const group = names.get(id);
@@ -45,7 +47,7 @@ export function movesIn(
     if (group === old || isStillAlone) return [];
     const isNew = !isCollected && membersOf.get(id)?.every((one) => one.old === undefined);
     return {
-      kind: group !== undefined && (isNew || !isDue) ? 'addition' : 'group',
+      kind: (isDue ? group !== undefined && isNew : hasGroups) ? 'addition' : 'group',
       login,
       lab,
       group,

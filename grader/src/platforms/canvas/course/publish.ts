@@ -4,6 +4,7 @@ import { formatCount, plainText } from '../../../plain-text.ts';
 import {
   hasRepository,
   type OwnerEntry,
+  readCanvasCourse,
   type StudentEntry,
   sourcesOf,
   type Term,
@@ -31,6 +32,7 @@ export class Publication {
   /** By login. */
   readonly #submissions: Map<string, Submission>;
   readonly #users: ReadonlySet<string>;
+  readonly #kept: ReadonlySet<string>;
   readonly #grades: ColumnGrades;
   readonly #deliveries: readonly Delivery[];
   /** The students and groups who get their pages in Canvas. */
@@ -44,6 +46,11 @@ export class Publication {
     this.#column = column;
     this.#submissions = submissions;
     this.#users = new Set([...submissions.values()].map(({ user_id: id }) => id));
+    this.#kept = new Set(
+      readCanvasCourse(book.folder)?.declined.flatMap(({ login, change }) =>
+        change === 'left' ? login : [],
+      ),
+    );
     this.#grades = new ColumnGrades(book, column);
     const lab = term.labs.find(({ id }) => id === column.lab && sourcesOf(book, id).includes('canvas'));
     this.#owners = lab?.owners.filter(({ work }) => !hasRepository(book, work)) ?? [];
@@ -162,7 +169,9 @@ export class Publication {
     }
   }
 
+  /** Staff know that Canvas takes nothing for a student whom they kept although she isn't enrolled there. */
   #fail({ student }: StudentEntry, problem: string): void {
+    if (this.#kept.has(student.login)) return;
     this.#problems.set(problem, [...(this.#problems.get(problem) ?? []), student.login]);
   }
 }

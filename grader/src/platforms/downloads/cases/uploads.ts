@@ -224,23 +224,29 @@ export function changedTimes({ work, assessment }: StudentLab, book: Book): Foun
 }
 
 /** The upload that counts is a draft, or comes from someone who is now in another group. */
-export function doubtfulUploads({ work, graded, assessment }: StudentLab, book: Book): Found[] {
+export function doubtfulUploads({ login, work, graded, assessment }: StudentLab, book: Book): Found[] {
   if (graded === undefined || isChosen(assessment.choice, assessment.counted.submission)) return [];
   const uploads = uploadsOf(book, work);
   const upload = uploads.find(({ id }) => id === graded.key);
   if (upload === undefined) return [];
-  const { isDraft, authors, unassigned, attempt } = upload.note;
+  const { isDraft, authors, unassigned, attempt, uploader } = upload.note;
   const remedies = [{ type: 'confirm' } as const, ...choices(uploads.filter((one) => one !== upload))];
   const found: Found[] = [];
   const add = (kind: FindingKind, text: string): void => {
     found.push({ kind, subject: upload.id, text: `${nameOf(upload)} ${text}`, remedies });
   };
   if (isDraft) add('draft-upload', 'is a draft in Moodle, and was not submitted');
-  const enrolled = authors.filter((login) => book.enrollment.byLogin.has(login));
+  const enrolled = authors.filter((one) => book.enrollment.byLogin.has(one));
   if (unassigned === undefined && enrolled.length > 0 && !enrolled.some((one) => isMember(book, work, one)))
     add('foreign-upload', 'comes from a student who is not in this group');
   else if (attempt !== undefined && enrolled.some((one) => !isMember(book, work, one)))
     add('foreign-upload', 'also belongs to a student who is not in this group, according to Canvas');
+  else if (
+    attempt !== undefined &&
+    uploader.startsWith('group ') &&
+    !enrolled.some((one) => book.enrollment.byLogin.get(one)?.login === login)
+  )
+    add('foreign-upload', 'is that of a group in Canvas which they were not in');
   return found;
 }
 

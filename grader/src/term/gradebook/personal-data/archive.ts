@@ -11,7 +11,7 @@ import { outsideRepository } from '../folder/location.ts';
 
 /** The files with the data of a term, except for results. */
 export const TERM_FILES =
-  /^(roster|groups|submissions|extensions|exemptions|adjustments|choices|marks|renames|left|repositories|confirmations|file-edits|classroom.*)\.(csv|xlsx)$|^(seeds|github|canvas-course|collected|uploads|regrade-requests)\.json$|^(releases|decisions|seen|canvas|roster-history|waivers)\.jsonl$/i;
+  /^(roster|groups|submissions|extensions|exemptions|adjustments|choices|marks|renames|left|repositories|confirmations|file-edits|classroom.*)\.(csv|xlsx)$|^(seeds|github|canvas|collected|uploads|regrade-requests)\.json$|^(releases|decisions|seen|canvas|roster-history|waivers)\.jsonl$/i;
 
 /**
  * Copies everything that is needed to compute the grades of a term again, with a list of SHA-256 checksums. Repositories are not

@@ -18,7 +18,13 @@ export function changeCanvasCourse(
   change: (old: StoredCanvas) => Partial<StoredCanvas>,
 ): void {
   changeFolder(folder, () => {
-    const old = readCanvasCourse(folder) ?? { address: '', columns: {}, declined: [], remarks: [] };
+    const old = readCanvasCourse(folder) ?? {
+      address: '',
+      columns: {},
+      found: {},
+      declined: [],
+      remarks: [],
+    };
     const text = formatCanvasCourse({ ...old, ...change(old) });
     if (text !== formatCanvasCourse(old)) writeFile(join(folder, CANVAS_FILE), text);
   });

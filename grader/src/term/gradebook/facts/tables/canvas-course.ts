@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import * as z from 'zod';
 import { formatJson, readJson } from '../../../../files/json.ts';
 
-export const CANVAS_FILE = 'canvas-course.json';
+export const CANVAS_FILE = 'canvas.json';
 
 const Remark = z.object({
   /** `labs` for the lab grade. */
@@ -24,6 +24,8 @@ const Stored = z.object({
   address: z.string(),
   /** The ids of the assignments that staff chose with `--column`. */
   columns: z.record(z.string(), z.string()),
+  /** The ids of all assignments, so that one is still found under a new name. */
+  found: z.record(z.string(), z.string()),
   /** The differences in people to which staff said no. */
   declined: z.array(z.object({ login: z.string(), change: z.string() })),
   remarks: z.array(Remark),
