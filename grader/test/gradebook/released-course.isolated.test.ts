@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { settleRules } from '../../src/cli/staff/term/edited-rules.ts';
 import { needsOf } from '../../src/cli/staff/term/needs.ts';
+import { platformValue } from '../../src/platforms/feedback/platform-value.ts';
 import { feedbackPages } from '../../src/platforms/github/feedback-pages.ts';
-import { platformValue } from '../../src/platforms/platform-value.ts';
 import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
 import { readBook } from '../../src/term/gradebook/facts/book/book.ts';
 import { readPolicy } from '../../src/term/gradebook/facts/rules/policy.ts';

@@ -1,7 +1,7 @@
 /** Kills `deadline` on Canvas before each write to the folder and after each write to Canvas, and repeats it. */
 import './sweep.ts';
 import '../term-model/mocks.ts';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { sha256 } from '../../src/files/hash.ts';
 import { undoInterruptedChange } from '../../src/term/gradebook/folder/journal.ts';
 import { dueTerm } from '../platforms/canvas/term.ts';
@@ -13,6 +13,8 @@ it.each([
 ])('sets up a term, and publishes %s once', async (_, day) => {
   const term = (await dueTerm()).on(day);
   const { canvas, office } = term;
+  const notices = vi.spyOn(console, 'error').mockImplementation(() => {});
+  onTestFinished(() => notices.mockRestore());
   canvas.intercept = async ({ method }, carryOut) => {
     const answer = await carryOut();
     // The sweep sees only writes to files.

@@ -1,8 +1,8 @@
 import { parse } from 'csv-parse/sync';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { readDatedCourse } from '../../src/course/policy/course.ts';
+import { platformValue } from '../../src/platforms/feedback/platform-value.ts';
 import { feedbackPages } from '../../src/platforms/github/feedback-pages.ts';
-import { platformValue } from '../../src/platforms/platform-value.ts';
 import { termOf } from '../../src/term/gradebook/cases/term/term.ts';
 import { decide } from '../../src/term/gradebook/decisions/decide.ts';
 import { readBook } from '../../src/term/gradebook/facts/book/book.ts';

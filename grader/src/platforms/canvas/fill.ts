@@ -1,7 +1,7 @@
 import { formatCount } from '../../plain-text.ts';
 import type { StudentEntry, Term, WrittenGrade } from '../../term/gradebook/gradebook.ts';
 import { UsageError } from '../../usage-error.ts';
-import { outdatedNotes, platformValue, whySkipped } from '../platform-value.ts';
+import { outdatedNotes, platformValue, whySkipped } from '../feedback/platform-value.ts';
 import { CanvasChanges, type Cell } from './changes.ts';
 import { findTargets, type Target } from './columns.ts';
 import { readExport } from './export.ts';

@@ -1,6 +1,6 @@
 import { Rational } from '../../course/policy/rational.ts';
 import { MAX_NUMBER_CHARS } from '../../files/numbers.ts';
-import type { PlatformValue } from '../platform-value.ts';
+import type { PlatformValue } from '../feedback/platform-value.ts';
 
 /** At most two decimals, rounded down, without trailing zeros: `80`, `67.5`. */
 export function formatScore(value: Rational): string {

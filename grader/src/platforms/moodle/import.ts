@@ -8,7 +8,7 @@ import type { StudentEntry, Term } from '../../term/gradebook/gradebook.ts';
 import { sameName } from '../../term/names.ts';
 import { UsageError } from '../../usage-error.ts';
 import { formatScore } from '../canvas/numbers.ts';
-import { outdatedNotes, platformValue, whySkipped } from '../platform-value.ts';
+import { outdatedNotes, platformValue, whySkipped } from '../feedback/platform-value.ts';
 
 /** The roster's column for each of Moodle's identifiers. A GitHub login could be the username of another student. */
 const ROSTER_COLUMNS = { idnumber: 'studentId', email: 'email', username: 'sisLogin' } as const;

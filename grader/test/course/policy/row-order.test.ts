@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { gradesOf, scoreOf } from '../../../src/course/policy/grades/grades.ts';
-import { platformValue } from '../../../src/platforms/platform-value.ts';
+import { platformValue } from '../../../src/platforms/feedback/platform-value.ts';
 import { importMarks } from '../../../src/term/exam/marking.ts';
 import { attemptsIn } from '../../../src/term/gradebook/facts/tables/attempts.ts';
 import { Uploads } from '../../gradebook/doubt.ts';

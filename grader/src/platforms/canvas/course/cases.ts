@@ -19,7 +19,7 @@ import {
   sourcesOf,
 } from '../../../term/gradebook/gradebook.ts';
 import { groupBy } from '../../../term/lookup.ts';
-import { type PlatformValue, scored } from '../../platform-value.ts';
+import { type PlatformValue, scored } from '../../feedback/platform-value.ts';
 import { gradeOf } from '../numbers.ts';
 
 /** The name of the lab grade in `--column` and in remarks. */

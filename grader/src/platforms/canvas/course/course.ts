@@ -26,7 +26,7 @@ import {
 } from '../../../term/gradebook/gradebook.ts';
 import { keepNeed, printNeed } from '../../../term/status/staff/need.ts';
 import { UsageError } from '../../../usage-error.ts';
-import { whySkipped } from '../../platform-value.ts';
+import { whySkipped } from '../../feedback/platform-value.ts';
 import type { Variables } from '../../transport/network.ts';
 import { formatAddress, parseAddress } from '../api/address.ts';
 import { Canvas, type Named, type Submission, type User } from '../api/client.ts';

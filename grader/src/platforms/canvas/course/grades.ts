@@ -10,7 +10,7 @@ import {
   type StudentEntry,
   type WrittenGrade,
 } from '../../../term/gradebook/gradebook.ts';
-import { platformValue } from '../../platform-value.ts';
+import { platformValue } from '../../feedback/platform-value.ts';
 import type { Submission } from '../api/client.ts';
 import { formatScore, gradeOf } from '../numbers.ts';
 import type { Column } from './assignments.ts';

@@ -12,7 +12,7 @@ import {
 import { someNames } from '../../../term/status/next-step.ts';
 import { recordPublished } from '../../../term/status/published.ts';
 import { printNeed } from '../../../term/status/staff/need.ts';
-import { platformValue } from '../../platform-value.ts';
+import { platformValue } from '../../feedback/platform-value.ts';
 import type { Canvas, Submission } from '../api/client.ts';
 import { CanvasRefusal } from '../api/requests.ts';
 import { formatScore } from '../numbers.ts';

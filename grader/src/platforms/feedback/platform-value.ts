@@ -1,7 +1,7 @@
-import type { Course } from '../course/policy/course.ts';
-import { isPractice } from '../course/policy/grades/lab-grade.ts';
-import { passes, passMarkOf } from '../course/policy/pass-mark.ts';
-import { Rational } from '../course/policy/rational.ts';
+import type { Course } from '../../course/policy/course.ts';
+import { isPractice } from '../../course/policy/grades/lab-grade.ts';
+import { passes, passMarkOf } from '../../course/policy/pass-mark.ts';
+import { Rational } from '../../course/policy/rational.ts';
 import {
   changesSince,
   formatOpenLabPart,
@@ -9,7 +9,7 @@ import {
   releasedVerdict,
   type StudentEntry,
   type Term,
-} from '../term/gradebook/gradebook.ts';
+} from '../../term/gradebook/gradebook.ts';
 
 /** `none`: released, but there is nothing to enter. `held`: not released to this student. */
 export type PlatformValue =
