@@ -63,7 +63,7 @@ async function fill(folder, look = () => {}) {
     writeTree(to, [['src/a.ts', 'a']]);
     look();
   });
-  const send = async () => ({ status: 200, headers: { etag: 'a' }, text: '{}' });
+  const send = async () => ({ status: 200, headers: { etag: 'a' }, body: Buffer.from('{}') });
   await withStoredAnswers(send, at('github-answers'), 'token')('http://127.0.0.1/', { method: 'GET' });
   archive(folder, '{}', at('archive/2027'));
 }

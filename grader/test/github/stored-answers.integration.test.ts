@@ -73,7 +73,11 @@ it('goes on with a note if it cannot store answers', async () => {
 });
 
 it('offers an answer only to the same address, with the same token', async () => {
-  const send = vi.fn(async (_url, _request) => ({ status: 200, headers: { etag: '"a"' }, body: Buffer.from('{}') }));
+  const send = vi.fn(async (_url, _request) => ({
+    status: 200,
+    headers: { etag: '"a"' },
+    body: Buffer.from('{}'),
+  }));
   const conditionOf = async (url, token) => {
     await withStoredAnswers(send, folder, token)(url, { method: 'GET', headers: {} });
     return send.mock.lastCall[1].headers['if-none-match'];
