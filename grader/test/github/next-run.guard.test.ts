@@ -6,7 +6,6 @@ import { git, line } from '../../src/git.ts';
 import { openBook } from '../../src/term/gradebook/facts/book/book.ts';
 import { GITHUB_ANSWERS } from '../../src/term/gradebook/folder/output.ts';
 import { termFiles } from '../../src/term/gradebook/personal-data/archive.ts';
-import { stepOf } from '../../src/term/status/step.ts';
 import { writeInto } from '../gradebook/folders.ts';
 import { course2020 } from '../gradebook/records.ts';
 import { scratchFolder } from '../scratch-folder.ts';
@@ -27,7 +26,7 @@ async function run(folder) {
   const variables = { ...server.variables, GITHUB_SECOND_MS: '0' };
   const platforms = new Platforms(folder, { org: 'course', labs: [1] }, variables);
   const book = () => openBook(folder, course2020, { withChoices: false });
-  await platforms.collect(book(), [stepOf('collect', 'lab1')]);
+  await platforms.collect(book(), ['lab1']);
   await platforms.review(book());
   const files = termFiles(folder).map((name) => [name, readFileSync(join(folder, name), 'utf8')]);
   return { screen: printed.join('\n'), ...Object.fromEntries(files) };
