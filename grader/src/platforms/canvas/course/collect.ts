@@ -1,4 +1,4 @@
-/** Copies each attempt in Canvas into the private folder, with Canvas's own time. What is collected once is never fetched or changed again. */
+/** Copies each attempt in Canvas into the private folder, with Canvas's own time. A collected attempt is never fetched or changed again. */
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';

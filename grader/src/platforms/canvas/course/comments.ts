@@ -1,5 +1,5 @@
 /**
- * What a student is told in Canvas. A comment ends with a reference that stands for its facts, and Canvas's own list of comments shows
+ * The comments that students get in Canvas. A comment ends with a reference that stands for its facts, and Canvas's own list of comments shows
  * whether she has it. So no run posts it twice, whichever assistant or folder it comes from.
  */
 

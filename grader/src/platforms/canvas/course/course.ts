@@ -1,4 +1,4 @@
-/** A term's course in Canvas, during one command: its people, its work and dates, and what goes back to it. */
+/** Reads people, work and dates from a term's course in Canvas, and publishes to it. One instance serves one command. */
 
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';

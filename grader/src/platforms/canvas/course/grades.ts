@@ -72,7 +72,7 @@ export class ColumnGrades {
     this.#new.push(line);
   }
 
-  /** Stores what was written, and which of these grades are someone else's. */
+  /** Records the grades that the tool wrote, and notes those that someone else entered. */
   record(submissions: ReadonlyMap<string, Submission>): void {
     const { folder } = this.#book;
     changeFolder(folder, () => {
