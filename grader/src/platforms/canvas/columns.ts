@@ -26,6 +26,9 @@ interface Wanted {
   readonly similar: RegExp;
 }
 
+/** The name of the lab grade in `--column` and in remarks. */
+export const LAB_GRADE = 'labs';
+
 function wantedColumns(labs: Course['labs']): Wanted[] {
   const normalize = (text: string) => text.replace(/["“”]/g, '').trim().toLowerCase();
   return [
@@ -47,20 +50,23 @@ function wantedColumns(labs: Course['labs']): Wanted[] {
     {
       title: 'lab grade',
       lab: undefined,
-      key: 'labs',
+      key: LAB_GRADE,
       isName: (name) => /^(labs|lab\s+grade)$/.test(normalize(name)),
       similar: /^lab(s|\s+grade)\b/i,
     },
   ];
 }
 
-/** An export, or a list of assignments with the names that they have in one. `place` names it in messages. */
-type Assignments = Pick<CanvasExport, 'header' | 'pointsPossible'> & { readonly place?: string };
+/** An export, or a list of assignments with the names that they have in one. Messages name it as `place`, and add `command` to `--column`. */
+type Assignments = Pick<CanvasExport, 'header' | 'pointsPossible'> & {
+  readonly place?: string;
+  readonly command?: string;
+};
 
 /** Finds the columns to fill, either in `columns` or by their names. `only` restricts them to these keys. */
 export function findTargets(
   { labs }: Course,
-  { header, pointsPossible, place = 'the export' }: Assignments,
+  { header, pointsPossible, place = 'the export', command = '' }: Assignments,
   columns: ReadonlyMap<string, string>,
   only: readonly string[] | undefined,
   skipped: string[],
@@ -88,14 +94,18 @@ export function findTargets(
         );
       const suggestion = assignments.find(({ plainName }) => similar.test(plainName))?.name;
       const hint =
-        suggestion === undefined ? '' : `; if it is "${suggestion}", add --column ${key}="${suggestion}"`;
+        suggestion === undefined
+          ? ''
+          : `; if it is "${suggestion}", add --column ${key}="${suggestion}"${command}`;
       skipped.push(`${title}: not in ${place}${hint}`);
       return [];
     }
     const { name, column } = found;
     if (others.length > 0) {
       const names = [found, ...others].map((one) => `"${one.name}"`).join(', ');
-      throw new UsageError(`Several columns match ${title}: ${names}. Choose one with --column ${key}="…".`);
+      throw new UsageError(
+        `Several columns match ${title}: ${names}. Choose one with --column ${key}="…"${command}.`,
+      );
     }
     const other = used.get(column);
     if (other !== undefined) throw new UsageError(`--column: "${name}" can't be both ${other} and ${title}.`);

@@ -177,3 +177,24 @@ it('asks about each leaver, and then accepts that Canvas takes no score for one 
   term.cyd.state = 'active';
   expect((await term.deadline()).errors).toContain('cyd@example.edu is in left.csv, but enrolled');
 });
+
+it.each([30, 7, 250])('takes over a grade of an assignment with %i points', async (points) => {
+  const term = await dueTerm();
+  term.lab3.points_possible = points;
+  await term.deadline();
+  term.canvas.grade(term.lab3, term.bob, '5.01');
+  await term.press(await term.deadline(), 'here too');
+  expect([(await term.deadline()).exitCode, term.scores()[1]]).toEqual([0, 5.01]);
+});
+
+it('replaces a changed grade only if the confirmation names it, and `publish` says that it stays', async () => {
+  const term = await dueTerm();
+  await term.run(`collect --lab 3 --canvas ${term.canvas.address}`);
+  await term.deadline();
+  term.canvas.grade(term.lab3, term.bob, '90');
+  const ran = await term.run(`publish --lab 3 --canvas ${term.canvas.address}`);
+  expect(ran).toMatchObject({ exitCode: 1, printed: expect.stringContaining('has entered 90 of 100') });
+  expect((await term.run('confirm --student s-bob --lab 3 --reason why --by ta')).exitCode).toBe(2);
+  await term.press(ran, 'Replace it with our grade');
+  expect([(await term.run('publish --lab 3')).exitCode, term.scores()]).toEqual([0, [100, 80, null]]);
+});

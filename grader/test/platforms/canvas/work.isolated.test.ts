@@ -194,3 +194,15 @@ it('goes on when an assignment is renamed, or a later one has a bad setting', as
   });
   expect(term.scores()[0]).toBe(100);
 });
+
+it('releases work on GitHub from cron while Canvas is down, and writes the scores later', async () => {
+  const term = await canvasTerm({ platform: 'github' });
+  await term.play.now('lab3', { kind: 'work', who: 'ann', code: 3 });
+  await term.on(0.5).deadline('--org course');
+  term.canvas.intercept = () => [503, ''];
+  expect((await term.on(3).deadline()).exitCode).toBe(2);
+  expect(term.play.repositoryOf({ who: 'ann', lab: 'lab3' }).pages.get('lab3.md')).toContain('80 of 100');
+  term.canvas.intercept = (_, carryOut) => carryOut();
+  await term.deadline();
+  expect(term.scores()[0]).toBe(80);
+});

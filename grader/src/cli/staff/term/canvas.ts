@@ -9,17 +9,23 @@ import { findTargets } from '../../../platforms/canvas/columns.ts';
 import { isFilledExport, readExport } from '../../../platforms/canvas/export.ts';
 import { fillCanvas } from '../../../platforms/canvas/fill.ts';
 import {
+  type Book,
   changeFolder,
   EXPORTS,
+  type GivenOptions,
   hasCanvasCourse,
   isArchive,
+  labsOf,
+  listFindings,
   outsideRepository,
   privateFolderPath,
   recordWritten,
   type Term,
+  termOf,
 } from '../../../term/gradebook/gradebook.ts';
 import { UsageError } from '../../../usage-error.ts';
 import { withLabIds } from '../../parsing/options.ts';
+import { printAttention } from './attention.ts';
 
 interface CanvasOptions {
   readonly file: string;
@@ -151,4 +157,13 @@ export function prepareFolder({
 /** For the commands that take no export. */
 export function requireAddress(canvas: string | undefined): void {
   if (canvas !== undefined) parseAddress(canvas);
+}
+
+/** Prints the cases of the grades that staff changed in Canvas, which stay there. Returns their number. */
+export function printChangedGrades(book: Book, labs: readonly string[], given: GivenOptions): number {
+  const cases = listFindings(labsOf(termOf(book).students, labs)).filter(
+    ({ kind }) => kind === 'canvas-grade',
+  );
+  if (cases.length > 0) printAttention(book, cases, given);
+  return cases.length;
 }

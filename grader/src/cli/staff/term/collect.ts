@@ -53,9 +53,10 @@ export async function collectCommand(
   const platforms = new Platforms(folder, options, variables);
   if (platforms.usesCanvas) {
     const hasDifferences = await platforms.syncPeople(course, askInTerminal);
-    const before = openBook(folder, course, { withChoices: false });
+    const open = (): Book => openBook(folder, course, { withChoices: false });
     const ids = labs.map(({ manifest }) => manifest.id);
-    needsReview = (await platforms.collect(before, ids, askInTerminal)) || hasDifferences;
+    needsReview = (await platforms.collect(open(), ids, askInTerminal)) || hasDifferences;
+    await platforms.collectFromCanvas(open(), ids);
   } else if (from === undefined) {
     const access = connect(variables, { folder });
     const organization = findOrganization(folder, options);

@@ -21,7 +21,9 @@ export const CONFIRM_COMMAND: Command = command({
   }),
   ordinary: ['student', 'lab', 'reason'],
   run: ({ student = '', lab: number, reason, finding, remove, basis, by, private: named }) => {
-    if (student === '' && (finding === undefined || remove)) throw new UsageError('--student is missing.');
+    // Only a date in Canvas is one case for many students.
+    const isOfSection = /^(missing-extension|earlier-date) ./.test(finding ?? '') && !remove;
+    if (student === '' && !isOfSection) throw new UsageError('--student is missing.');
     const folder = privateFolderAt(named);
     const lab = labId(number);
     const step: Step = {

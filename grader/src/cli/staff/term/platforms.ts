@@ -27,7 +27,6 @@ import {
   isUnderway,
   type OwnerEntry,
   type OwnerWork,
-  openBook,
   recordSeen,
   sourcesOf,
   type Term,
@@ -56,6 +55,8 @@ export interface PlatformOptions extends OrganizationOptions {
   readonly yes?: boolean;
   readonly by?: string | undefined;
 }
+
+export type Service = 'github' | 'canvas';
 
 /** Brings each lab's work from its source, and takes its pages there. GitHub and its token are used only if a lab needs them. */
 export class Platforms {
@@ -98,10 +99,10 @@ export class Platforms {
     return this.#usesCanvas;
   }
 
-  /** For the rest of the run, only downloads count. */
-  goOffline(): void {
-    this.#usesGitHub = false;
-    this.#usesCanvas = false;
+  /** The rest of the run does without this service. */
+  goOffline(service: Service): void {
+    if (service === 'github') this.#usesGitHub = false;
+    else this.#usesCanvas = false;
   }
 
   reaches(book: Book, work: OwnerWork): boolean {
@@ -132,17 +133,12 @@ export class Platforms {
     return this.#canvas;
   }
 
-  /** Returns whether something was printed that needs review. */
-  async collect(book: Book, labs: readonly string[], ask: Ask): Promise<boolean> {
-    const needsReview = await this.#collectElsewhere(book, labs, ask);
-    if (!this.#usesCanvas) return needsReview;
-    const isOnlyHere = !this.hasOrganization && this.#options.from === undefined;
-    const current = isOnlyHere ? book : openBook(this.#folder, book.course, { withChoices: false });
-    await (await this.#canvasCourse(book.course)).collect(current, labs, { isQuiet: !this.#options.labs });
-    return needsReview;
+  async collectFromCanvas(book: Book, labs: readonly string[]): Promise<void> {
+    await (await this.#canvasCourse(book.course)).collect(book, labs, { isQuiet: !this.#options.labs });
   }
 
-  async #collectElsewhere(book: Book, labs: readonly string[], ask: Ask): Promise<boolean> {
+  /** From GitHub or a download. Returns whether something was printed that needs review. */
+  async collect(book: Book, labs: readonly string[], ask: Ask): Promise<boolean> {
     const { from, labs: named } = this.#options;
     if (from !== undefined)
       return collectDownload(
@@ -163,9 +159,9 @@ export class Platforms {
 
   /** Notes which later labs are handed out, and who has access to each repository. */
   async review(book: Book): Promise<void> {
-    const { from, org, labs: named } = this.#options;
+    const { org, labs: named } = this.#options;
     const labs = book.course.labs.filter(({ id }) => !named || this.#isNamed(id));
-    if (from !== undefined || (org === undefined && !labs.some(({ id }) => isOnGitHub(book, id)))) return;
+    if (!this.#usesGitHub || (org === undefined && !labs.some(({ id }) => isOnGitHub(book, id)))) return;
     const [access, organization, repositories] = await this.#gitHub();
     const current = ofThisTerm(repositories, book);
     const withRepositories = book.course.labs.filter(
@@ -178,7 +174,7 @@ export class Platforms {
     if (organization.names.includes('{lab}'))
       for (const { id } of withRepositories.filter((lab) => !found.includes(lab)))
         console.log(
-          `Note: ${id} has repositories on GitHub, but only its downloads count. To add them, run \`${commandLine('collect', `--lab ${labNumber(id)}`)}\`.`,
+          `Note: ${id} has repositories on GitHub, but only its ${this.#usesCanvas ? 'uploads' : 'downloads'} count. To add them, run \`${commandLine('collect', `--lab ${labNumber(id)}${this.#usesCanvas ? ` --org ${organization.organization}` : ''}`)}\`.`,
         );
     if (found.length > 0)
       recordSeen(

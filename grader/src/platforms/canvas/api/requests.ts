@@ -10,6 +10,7 @@ import { isSecure, tokenIn } from './address.ts';
 
 /** Canvas refused one request, and others may still work. */
 export class CanvasRefusal extends UsageError {
+  /** 0 unless Canvas itself has refused. */
   readonly status: number;
 
   constructor(message: string, status: number) {
@@ -153,7 +154,7 @@ export class Requests {
     if (!this.#isOwn(url))
       return new CanvasRefusal(
         `Canvas sent ${what} on to ${host}, which gets no token, and returned status ${status}.`,
-        status,
+        0,
       );
     // Without this header, the token is valid, but lacks a permission.
     if (status === 401 && headers['www-authenticate'] !== undefined)

@@ -1,5 +1,6 @@
 /** Finds the assignment of each lab, and refuses the settings with which grades or comments would go wrong. */
 
+import { commandLine } from '../../../course/command-line.ts';
 import type { DatedCourse } from '../../../course/policy/course.ts';
 import { labName } from '../../../course/policy/lab-id.ts';
 import { Rational } from '../../../course/policy/rational.ts';
@@ -8,8 +9,7 @@ import { formatCount, plainText } from '../../../plain-text.ts';
 import { firstDueAt, freeUntil, type StoredCanvas } from '../../../term/gradebook/gradebook.ts';
 import { UsageError } from '../../../usage-error.ts';
 import type { Assignment } from '../api/client.ts';
-import { findTargets } from '../columns.ts';
-import { LAB_GRADE } from './cases.ts';
+import { findTargets, LAB_GRADE } from '../columns.ts';
 
 export interface Column {
   /** The lab, or `LAB_GRADE`. */
@@ -59,7 +59,12 @@ export function columnsOf(
       return name === undefined ? [] : [[key, name]];
     });
   // `problemsOf` checks the points.
-  const list = { header, pointsPossible: () => Rational.of(100), place: PLACE };
+  const list = {
+    header,
+    pointsPossible: () => Rational.of(100),
+    place: PLACE,
+    command: ` in \`${commandLine('deadline')}\``,
+  };
   const chosen = new Map([...named(stored?.columns), ...given]);
   const byName = findTargets(course, list, chosen, undefined, []);
   const renamed = named(

@@ -20,10 +20,8 @@ import {
 } from '../../../term/gradebook/gradebook.ts';
 import { groupBy } from '../../../term/lookup.ts';
 import { type PlatformValue, scored } from '../../feedback/platform-value.ts';
+import { LAB_GRADE } from '../columns.ts';
 import { gradeOf } from '../numbers.ts';
-
-/** The name of the lab grade in `--column` and in remarks. */
-export const LAB_GRADE = 'labs';
 
 const allRemarks = oncePerBook(({ folder }) => readCanvasCourse(folder)?.remarks ?? []);
 
@@ -43,11 +41,13 @@ export function missingFromCanvas(one: StudentLab, book: Book): Found[] {
   const text = isAbsent
     ? "Canvas doesn't show their work: they aren't in the course or the assignment, or the token sees only some sections"
     : 'their work was not fetched from Canvas; the next run tries again';
-  const label = pushes.length === 0 ? 'They submitted nothing' : 'They submitted nothing newer';
+  const label = isAbsent
+    ? `They submitted nothing${pushes.length === 0 ? '' : ' newer'}`
+    : 'Go on without it';
   return [
     {
       kind: 'not-in-canvas',
-      subject: isAbsent ? 'absent' : 'unfetched',
+      subject: isAbsent ? 'absent' : `unfetched ${pushes.length}`,
       text,
       remedies: [{ type: 'confirm', label }],
     },
@@ -113,8 +113,7 @@ export function otherGrades(one: StudentLab, book: Book): Found[] {
     if (grade === undefined) return [];
     const isOfLab = column === lab;
     const ours = isOfLab ? valuesOfLab(one, book) : [scored(one.grades.grade.grade)];
-    if (ours.some((value) => gradeOf(value, Rational.parse(grade.of) ?? Rational.ZERO) === grade.value))
-      return [];
+    if (ours.some((value) => isSame(value, grade))) return [];
     const what =
       { EX: 'excused them', '': 'cleared the grade' }[grade.value] ??
       `entered ${grade.value} of ${grade.of} points`;
@@ -129,6 +128,17 @@ export function otherGrades(one: StudentLab, book: Book): Found[] {
       category: isOfLab ? undefined : 'chore',
     };
   });
+}
+
+/** Both sides have two decimals, so 25 of 30 in Canvas is our 83.33. */
+function isSame(ours: PlatformValue, grade: Grade): boolean {
+  if (gradeOf(ours, Rational.parse(grade.of)) === grade.value) return true;
+  return ours.kind === 'score' && grade.value !== '' && pointsAbove(ours.percent, grade) === 0;
+}
+
+/** How many of our 100 points the grade has more. */
+function pointsAbove(ours: Rational, { value, of }: Grade): number {
+  return Number(((100 * Number(value)) / Number(of) - Number(ours.toFixed2())).toFixed(2));
 }
 
 /** The released score, and the one that the next release would have. */
@@ -148,11 +158,12 @@ function isPassFail({ course }: Book, lab: string): boolean {
 }
 
 /** The decision that gives our records Canvas's grade, if there is one. */
-function takingOver({ login, release, assessment }: StudentLab, book: Book, { value, of }: Grade): Remedy[] {
+function takingOver({ login, release, assessment }: StudentLab, book: Book, grade: Grade): Remedy[] {
+  const { value } = grade;
   if (value === 'EX') return [{ type: 'exemption' }];
   const ours = pointsOf(shownScore(release, login, assessment).current);
   if (value === '' || assessment.exemption || isPassFail(book, assessment.lab)) return [];
-  const difference = Number(((100 * Number(value)) / Number(of) - Number(ours?.toFixed2() ?? 0)).toFixed(2));
+  const difference = pointsAbove(ours ?? Rational.ZERO, grade);
   const label = `${difference < 0 ? 'Deduct' : 'Add'} ${formatCount(Math.abs(difference), 'point')} here too`;
   return [{ type: 'points', points: String(difference), request: 'none', label }];
 }

@@ -51,7 +51,7 @@ const BATCH = { attempts: 200, bytes: 64 * 2 ** 20 };
 /** After these, it is an outage, and not the fault of single files. */
 const MAX_FAILURES = 3;
 
-/** `submissions` are by login, and were listed after the time `at`. Returns the number of attempts, or 0 if the lab isn't submitted here. */
+/** `submissions` are by login, and were listed after the time `at`. Returns the number of attempts. */
 export async function collectAttempts(
   canvas: Canvas,
   book: Book,

@@ -4,14 +4,13 @@ import { formatCount, plainText } from '../../../plain-text.ts';
 import {
   hasRepository,
   type OwnerEntry,
-  readCanvasCourse,
   type StudentEntry,
   sourcesOf,
   type Term,
 } from '../../../term/gradebook/gradebook.ts';
 import { someNames } from '../../../term/status/next-step.ts';
 import { recordPublished } from '../../../term/status/published.ts';
-import { printNeed } from '../../../term/status/staff/need.ts';
+import { printNeed, tellOnce } from '../../../term/status/staff/need.ts';
 import { platformValue } from '../../feedback/platform-value.ts';
 import type { Canvas, Submission } from '../api/client.ts';
 import { CanvasRefusal } from '../api/requests.ts';
@@ -40,17 +39,13 @@ export class Publication {
   /** The logins that each problem concerns. */
   readonly #problems = new Map<string, string[]>();
 
-  constructor(term: Term, column: Column, submissions: Map<string, Submission>) {
+  constructor(term: Term, column: Column, submissions: Map<string, Submission>, kept: ReadonlySet<string>) {
     const { book } = term;
     this.#term = term;
     this.#column = column;
     this.#submissions = submissions;
     this.#users = new Set([...submissions.values()].map(({ user_id: id }) => id));
-    this.#kept = new Set(
-      readCanvasCourse(book.folder)?.declined.flatMap(({ login, change }) =>
-        change === 'left' ? login : [],
-      ),
-    );
+    this.#kept = kept;
     this.#grades = new ColumnGrades(book, column);
     const lab = term.labs.find(({ id }) => id === column.lab && sourcesOf(book, id).includes('canvas'));
     this.#owners = lab?.owners.filter(({ work }) => !hasRepository(book, work)) ?? [];
@@ -164,14 +159,18 @@ export class Publication {
       if (!(error instanceof CanvasRefusal)) throw error;
       this.#fail(
         entry,
-        `Canvas refused it with status ${error.status}. Their enrollment may have ended, the grading period may be closed, or the token may not grade.`,
+        [401, 403, 404].includes(error.status)
+          ? `Canvas refused it with status ${error.status}. Their enrollment may have ended, the grading period may be closed, or the token may not grade.`
+          : error.message,
       );
     }
   }
 
-  /** Staff know that Canvas takes nothing for a student whom they kept although she isn't enrolled there. */
+  /** Staff can't settle the problem of a student whom they kept although she isn't enrolled in Canvas. */
   #fail({ student }: StudentEntry, problem: string): void {
-    if (this.#kept.has(student.login)) return;
-    this.#problems.set(problem, [...(this.#problems.get(problem) ?? []), student.login]);
+    const { login } = student;
+    const { name } = this.#column;
+    if (this.#kept.has(login)) tellOnce(`canvas-kept ${name} ${login}`, `${name}, ${login}: ${problem}`);
+    else this.#problems.set(problem, [...(this.#problems.get(problem) ?? []), login]);
   }
 }

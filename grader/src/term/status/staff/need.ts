@@ -20,6 +20,12 @@ export function printNeed(key: string, text: string): void {
   keepNeed({ keys: [key], lines: [text] });
 }
 
+/** For something that staff should know, but needn't settle. */
+export function tellOnce(key: string, text: string): void {
+  console.log(plainText(text));
+  keepNeed({ keys: [key], lines: [text], isMailedOnce: true });
+}
+
 /** For a problem that the command has printed in its own way. */
 export function keepNeed(need: Need): void {
   printed.push(need);

@@ -2,6 +2,7 @@
 
 import type { AdjustmentKind } from '../../../../course/policy/adjustments.ts';
 import { formatResit } from '../../../../course/policy/resits.ts';
+import { UsageError } from '../../../../usage-error.ts';
 import type { Finding } from '../../cases/finding.ts';
 import { termOf } from '../../cases/term/term.ts';
 import type { Book } from '../../facts/book/book.ts';
@@ -112,6 +113,11 @@ export const CONFIRM: Action = {
       openAnomalies(book, login, lab).filter(({ key }) => isMeant(key));
     const { by, at } = author;
     const rows = confirmationsFor(logins, { lab, reason: values.reason ?? '', by, at }, open);
+    const replacing = rows.find(({ anomaly }) => anomaly.startsWith('canvas-grade '));
+    if (replacing && !values.finding)
+      throw new UsageError(
+        `This would also replace a grade that someone entered in Canvas. Name one finding, such as --finding '${replacing.anomaly}'.`,
+      );
     return record(book, newRows(CONFIRMATIONS, rows), author);
   },
 };
