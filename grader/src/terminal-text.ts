@@ -59,7 +59,7 @@ export function paragraph(terminal: Terminal, text: string, indent: string, firs
 
 /** Text next to a label. */
 export function labelled(terminal: Terminal, label: string, text: string): string {
-  const column = `  ${label.padEnd(LABEL)}`;
+  const column = `  ${`${label} `.padEnd(LABEL)}`;
   return paragraph(terminal, text, ' '.repeat(column.length), terminal.colour.dim(column));
 }
 
