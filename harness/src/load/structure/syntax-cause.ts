@@ -16,6 +16,10 @@ interface Line {
 /** Longer lines are generated, and the patterns below would take too long. */
 const MAX_LINE_LENGTH = 300;
 
+const CURLY_QUOTE = /[“”„‘’‚]/;
+const CURLY_ADVICE =
+  'This line has a curly quote, as in text from a PDF or a chat. Use only straight quotes in code: `\'` or `"`.';
+
 const FOREIGN_SYNTAX: readonly (readonly [RegExp, string])[] = [
   [/(^|\s)#\s/, 'A comment starts with `//`.'],
   [/\belif\b/, 'Write `else if` instead of `elif`.'],
@@ -51,10 +55,19 @@ const FOREIGN_SYNTAX: readonly (readonly [RegExp, string])[] = [
 export function findSyntaxCause(tree: Ts.SourceFile, offset: number): SyntaxProblem | undefined {
   const lines = codeLines(tree);
   const code = lines.findLast(({ start }) => start <= offset)?.code.slice(0, MAX_LINE_LENGTH) ?? '';
+  if (CURLY_QUOTE.test(code) || endsWithCurlyQuote(tree, offset))
+    return { start: offset, message: CURLY_ADVICE };
   const foreign = FOREIGN_SYNTAX.find(([pattern]) => pattern.test(code));
   if (foreign !== undefined) return { start: offset, message: foreign[1] };
   const brace = unmatchedBrace(lines);
   return brace !== undefined && brace.start <= offset ? brace : undefined;
+}
+
+/** Whether a string is still open at `offset`, because a curly quote was meant to close it. */
+function endsWithCurlyQuote(node: Ts.Node, offset: number): boolean {
+  if (ts.isStringLiteral(node)) return node.isUnterminated === true && CURLY_QUOTE.test(node.text);
+  const isAround = (child: Ts.Node): boolean => child.pos <= offset && offset <= child.end;
+  return ts.forEachChild(node, (child) => isAround(child) && endsWithCurlyQuote(child, offset)) === true;
 }
 
 function codeLines(tree: Ts.SourceFile): Line[] {
