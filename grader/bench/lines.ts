@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Lab, labNumbers, readLab } from '../src/course/catalogue.ts';
 import { UsageError } from '../src/usage-error.ts';
-import { readHeldOutMistakes, readMistakes } from './lines/mistakes.ts';
+import { NONE_SELECTED, readHeldOutMistakes, readMistakes, selectedBy } from './lines/mistakes.ts';
 import { type Fault, measureMarks } from './lines/reports.ts';
 
 const SETS: Readonly<Record<string, (lab: Lab) => readonly Fault[]>> = {
@@ -15,22 +15,16 @@ const SETS: Readonly<Record<string, (lab: Lab) => readonly Fault[]>> = {
   'Held-out mistakes in untidy solutions': (lab) =>
     readHeldOutMistakes(lab).filter(({ kind }) => kind !== 'removal'),
   'Removals in untidy solutions': (lab) => readHeldOutMistakes(lab).filter(({ kind }) => kind === 'removal'),
+  'Mistakes that nothing was tuned for': (lab) => readHeldOutMistakes(lab, 'unseen.json'),
 };
 
 export async function benchLines(labs: readonly number[] = labNumbers(), only = ''): Promise<number> {
-  const names = only.split(',').flatMap((word) => word.trim() || []);
-  const isSelected = (name: string): boolean => names.length === 0 || names.some((one) => name.includes(one));
   const selection = Object.entries(SETS)
     .flatMap(([title, read]) =>
-      labs
-        .map(readLab)
-        .map((lab) => ({ title, lab, mistakes: read(lab).filter(({ name }) => isSelected(name)) })),
+      labs.map(readLab).map((lab) => ({ title, lab, mistakes: read(lab).filter(selectedBy(only)) })),
     )
     .filter(({ mistakes }) => mistakes.length > 0);
-  if (selection.length === 0)
-    throw new UsageError(
-      'No mistake is selected. Compare --lab and --only with solutions-private/**/mistakes.json.',
-    );
+  if (selection.length === 0) throw new UsageError(NONE_SELECTED);
   const screens = mkdtempSync(join(tmpdir(), 'lab-screens-'));
   console.log(`The screens are saved in ${screens}`);
   for (const { title, lab, mistakes } of selection) {

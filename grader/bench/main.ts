@@ -13,6 +13,7 @@ export async function runBench(what: string, options: BenchOptions): Promise<num
     page: async () => (await import('./page/page.ts')).benchPage(labs),
     bugs: async () => (await import('./bugs.ts')).benchBugs(options),
     lines: async () => (await import('./lines.ts')).benchLines(labs, only),
+    mistakes: async () => (await import('./mistakes.ts')).benchMistakes(labs, only),
     busy: async () => (await import('./busy.ts')).benchBusy(labs, only),
     sim: async () => (await import('./sim.ts')).benchSim(labs),
     explore: async () => (await import('./explore.ts')).benchExplore(),

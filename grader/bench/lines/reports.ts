@@ -95,14 +95,13 @@ export function baseOf(lab: Lab, fault: Fault): readonly SourceFile[] {
     : readBase(lab, fault);
 }
 
-/** Runs the students' command in a fresh folder, so that it sees no saved failures. `inspect` sees what it left there. */
-export async function reportOf(
+/** Runs the students' command in a fresh folder, so that it sees no saved failures, and returns its output. `inspect` sees what it left there. */
+export async function checkAfresh(
   lab: Lab,
-  fault: Fault,
+  { name, files }: { readonly name: string; readonly files: readonly SourceFile[] },
+  options: readonly string[],
   inspect?: (folder: string) => void,
-): Promise<MarkedReport> {
-  const base = baseOf(lab, fault);
-  const files = mutated(base, fault);
+): Promise<string> {
   const { exitCode, stdout, stderr } = await withScratch('lines', async (cwd) => {
     writeTree(
       join(cwd, 'impl'),
@@ -119,6 +118,7 @@ export async function reportOf(
       '--check',
       '--impl',
       'impl',
+      ...options,
     ];
     const ended = await execa(process.execPath, args, {
       cwd,
@@ -129,7 +129,18 @@ export async function reportOf(
     return ended;
   });
   if (stdout === '' || (exitCode !== 0 && exitCode !== 1))
-    throw new UsageError(`Can't measure ${fault.name}, because --check gave no verdict:\n${stdout}${stderr}`);
+    throw new UsageError(`Can't measure ${name}, because --check gave no verdict:\n${stdout}${stderr}`);
+  return stdout;
+}
+
+export async function reportOf(
+  lab: Lab,
+  fault: Fault,
+  inspect?: (folder: string) => void,
+): Promise<MarkedReport> {
+  const base = baseOf(lab, fault);
+  const files = mutated(base, fault);
+  const stdout = await checkAfresh(lab, { name: fault.name, files }, [], inspect);
   const [before = '', after = ''] = [base, files].map(
     (all) => all.find(({ path }) => path === fault.file)?.text,
   );

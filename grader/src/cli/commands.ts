@@ -401,6 +401,7 @@ export const GENERAL_COMMANDS: readonly Command[] = [
           'check',
           'bugs',
           'lines',
+          'mistakes',
           'busy',
           'page',
         ] as const,
@@ -409,9 +410,9 @@ export const GENERAL_COMMANDS: readonly Command[] = [
       },
       students: integer('students', 10, 'all: the size of the usual class (default: 100)'),
       against: text('all, check: also measure this other checkout, and print the ratios'),
-      lab: text('check, sim, bugs, lines, busy, page: measure only these labs, such as 4 or 4,5'),
+      lab: text('check, sim, bugs, lines, mistakes, busy, page: measure only these labs, such as 4 or 4,5'),
       only: text(
-        'all, check, bugs, lines, busy: use only the rows or seeded bugs whose name contains this text, or one of several, such as a,b',
+        'all, check, bugs, lines, mistakes, busy: use only the rows or seeded bugs whose name contains this text, or one of several, such as a,b',
       ),
       seeds: integer('seeds', 1, 'bugs: the number of searches for each bug (default: 3)'),
       budget: integer('budget', 1, 'bugs: the handler calls after which a search gives up (default: 200000)'),
@@ -425,8 +426,8 @@ export const GENERAL_COMMANDS: readonly Command[] = [
       };
       allow({ students }, 'all');
       allow({ against }, 'all', 'check');
-      allow({ lab }, 'check', 'sim', 'bugs', 'lines', 'busy', 'page');
-      allow({ only }, 'all', 'check', 'bugs', 'lines', 'busy');
+      allow({ lab }, 'check', 'sim', 'bugs', 'lines', 'mistakes', 'busy', 'page');
+      allow({ only }, 'all', 'check', 'bugs', 'lines', 'mistakes', 'busy');
       allow({ seeds, budget }, 'bugs');
       const labs = lab === undefined ? undefined : parseLabs(lab);
       const { benchCommand } = await import('./staff/authoring/bench.ts');

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
-import { readMistakes } from '../../../bench/lines/mistakes.ts';
+import { readHeldOutMistakes, readMistakes } from '../../../bench/lines/mistakes.ts';
 import { baseOf, changedLines, countMarks, judgeReport } from '../../../bench/lines/reports.ts';
+import { formatRatios } from '../../../bench/mistakes.ts';
 import { mutated } from '../../../src/authoring/lab/mutants.ts';
 import { readLab } from '../../../src/course/catalogue.ts';
 import { reportFaults } from './report-faults.ts';
@@ -10,7 +11,7 @@ test.each([3, 4, 5, 6, 7])('the mistakes of Lab %i apply, at the lines that they
   const mistakes = readMistakes(lab);
   expect(mistakes.filter(({ kind, reported }) => kind === 'slip' && reported === undefined)).not.toEqual([]);
   expect(new Set(mistakes.map(({ name }) => name)).size).toBe(mistakes.length);
-  for (const mistake of mistakes) {
+  for (const mistake of [...mistakes, ...readHeldOutMistakes(lab, 'unseen.json')]) {
     const [before = [], after = []] = [baseOf(lab, mistake), mutated(baseOf(lab, mistake), mistake)].map(
       (files) => files.find(({ path }) => path === mistake.file)?.text.split('\n'),
     );
@@ -60,4 +61,19 @@ test.each([
   ['an emptied line', 'a\n  \nc\nd', [1, 3]],
 ])('finds the changed lines of %s', (_what, after, lines) => {
   expect(changedLines('a\nb\nc\nd', after)).toEqual(lines);
+});
+
+test('lists the mistake with the slowest form first, and sums up each form', () => {
+  const rows = Object.entries({ a: [1, 1.5], b: [2, 7], c: [3, 4] }).map(([name, ratios]) => ({
+    name,
+    ratios,
+  }));
+  expect(formatRatios(rows).split('\n').slice(3)).toEqual([
+    '   2.00     7.00  b',
+    '   3.00     4.00  c',
+    '   1.00     1.50  a',
+    '',
+    '   2.00     4.00  median',
+    '   3.00     7.00  worst',
+  ]);
 });
